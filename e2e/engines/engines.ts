@@ -4,14 +4,14 @@ import fs from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { browsers, findExecutable, howToInstall } from '../../src/testing/browsers/browsers'
 import { web } from '../../src/testing/page/manifests'
-import { Tab } from './tab'
+import { BrowserTab } from './tab'
 import { browseUntrustedPages, readUntrustedWorkshop } from './untrusted-pages'
 
 const id = (testId: string, attributes = '') => `[data-testid="${testId}"]${attributes}`
 const worker = (attributes: string) => id('machine', `[data-name="worker-2"]${attributes}`)
 const pastedApp = id('deployment', '[data-name="pasted"][data-ready="2"]')
 
-async function walkThrough(tab: Tab, site: string, browser: string): Promise<void> {
+async function walkThrough(tab: BrowserTab, site: string, browser: string): Promise<void> {
   /** A step that the tiers' journeys already play in Chromium. */
   const stepOutsideChromium = async (title: string, body: () => Promise<void>) => {
     if (browser !== 'chromium') await test.step(title, body)
@@ -113,7 +113,7 @@ for (const kind of browsers) {
     expect(executable, howToInstall(kind)).toBeDefined()
     const driver = await kind.open(executable!)
     try {
-      await walkThrough(new Tab(driver), baseURL!, kind.name)
+      await walkThrough(new BrowserTab(driver), baseURL!, kind.name)
     } catch (error) {
       fs.writeFileSync(test.info().outputPath('failure.png'), await driver.screenshot())
       throw error

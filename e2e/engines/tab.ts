@@ -1,13 +1,13 @@
 // What a user can do and see in a tab of any browser, over the small driver that all of them have.
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Driver } from '../../src/testing/browsers/driver'
+import type { BrowserDriver } from '../../src/testing/browsers/driver'
 
 /** It only ends a wait that hangs. On a busy computer, WebKit needs 90 s to skip to an eviction. */
 const TIMEOUT_MS = 240_000
 const POLL_MS = 150
 
 /** A CSS selector, optionally with a text that the element must contain. */
-export type Target = string | readonly [selector: string, text: string]
+export type ElementQuery = string | readonly [selector: string, text: string]
 
 interface Sighting {
   readonly count: number
@@ -52,10 +52,10 @@ function selectText(text: string): void {
   field.select()
 }
 
-export class Tab {
-  readonly driver: Driver
+export class BrowserTab {
+  readonly driver: BrowserDriver
 
-  constructor(driver: Driver) {
+  constructor(driver: BrowserDriver) {
     this.driver = driver
   }
 
@@ -66,12 +66,12 @@ export class Tab {
   }
 
   /** Waits until the target has `count` matches, or any if `count` is undefined. */
-  async expect(target: Target, count?: number): Promise<void> {
+  async expect(target: ElementQuery, count?: number): Promise<void> {
     await this.#until(target, (now) => (count === undefined ? now.count > 0 : now.count === count))
   }
 
   /** Waits until the target stands still and nothing covers it, and clicks it. */
-  async click(target: Target): Promise<void> {
+  async click(target: ElementQuery): Promise<void> {
     const { point } = await this.#until(
       target,
       (now, before) => !!now.point && JSON.stringify(now.point) === JSON.stringify(before?.point),
@@ -84,7 +84,7 @@ export class Tab {
   }
 
   /** Replaces the target's text through the system's clipboard. */
-  async paste(target: Target, text: string): Promise<void> {
+  async paste(target: ElementQuery, text: string): Promise<void> {
     await this.call(selectText, text)
     await this.driver.press([['Control', 'c']])
     await this.expect('#copied', 0)
@@ -109,7 +109,7 @@ export class Tab {
 
   /** Throws as soon as the page has an uncaught error or shows a crash. */
   async #until(
-    target: Target,
+    target: ElementQuery,
     isReached: (now: Sighting, before: Sighting | undefined) => boolean,
   ): Promise<Sighting> {
     const [selector, text = ''] = typeof target === 'string' ? [target] : target

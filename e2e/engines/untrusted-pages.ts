@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect } from '@playwright/test'
-import type { Tab } from './tab'
+import type { BrowserTab } from './tab'
 
 /** The strictest policy that docs/teach/hosting.md allows. */
 const hostPolicy =
@@ -46,7 +46,7 @@ function installCommand(outside: string): string {
 }
 
 /** Pastes the line, because typing it would take seconds. */
-async function enter(tab: Tab, line: string): Promise<void> {
+async function enter(tab: BrowserTab, line: string): Promise<void> {
   await tab.click(terminal)
   await tab.call((text) => {
     const paste = Object.assign(new Event('paste'), { clipboardData: { getData: () => text } })
@@ -55,7 +55,7 @@ async function enter(tab: Tab, line: string): Promise<void> {
   await tab.typeLine('')
 }
 
-async function followLinksAndForms(tab: Tab): Promise<void> {
+async function followLinksAndForms(tab: BrowserTab): Promise<void> {
   await tab.expect([panel, "scripts don't run"])
   await tab.click(frameAt('/link.html'))
   await tab.click(frameAt('/get.html'))
@@ -80,7 +80,7 @@ function reportScripts(): void {
 }
 
 /** Fails if a script runs, or if the server at `outside` gets a connection. */
-async function expectIsolation(tab: Tab, act: (outside: string) => Promise<void>): Promise<void> {
+async function expectIsolation(tab: BrowserTab, act: (outside: string) => Promise<void>): Promise<void> {
   let connectionCount = 0
   const server = http.createServer((_, response) => response.end())
   server.on('connection', () => connectionCount++)
@@ -101,7 +101,7 @@ function dropTwoPages(text: string): void {
   dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }))
 }
 
-export function readUntrustedWorkshop(tab: Tab): Promise<void> {
+export function readUntrustedWorkshop(tab: BrowserTab): Promise<void> {
   const text = '[data-testid="workshop"] article'
   return expectIsolation(tab, async (outside) => {
     const picture = `data:image/svg+xml;base64,${btoa(`<svg xmlns="http://www.w3.org/2000/svg" onload="${script}"><image href="${outside}"/></svg>`)}`
@@ -130,7 +130,7 @@ export function readUntrustedWorkshop(tab: Tab): Promise<void> {
 }
 
 /** Needs an open terminal, and nginx as the Deployment `pasted`. */
-export function browseUntrustedPages(tab: Tab): Promise<void> {
+export function browseUntrustedPages(tab: BrowserTab): Promise<void> {
   const expose = 'kubectl expose deploy pasted --name=site --type=NodePort'
   return expectIsolation(tab, async (outside) => {
     const historyLength = await tab.call(() => history.length)

@@ -11,7 +11,7 @@ import { withLinePictures } from '../../src/ui/commands/manifest/shown-lines'
 import { installEngineTap } from '../support/engine-tap'
 import { hiddenSubjects, subjectsOf } from './example-subjects'
 
-export interface ExampleFile {
+export interface ExampleSource {
   readonly id: string
   readonly topic: string
   readonly file: string
@@ -20,7 +20,7 @@ export interface ExampleFile {
 const topics = path.join(root, 'src/teaching/lessons/examples/topics')
 
 /** All examples that have steps, topic by topic. */
-export const exampleFiles: readonly ExampleFile[] = fs
+export const exampleFiles: readonly ExampleSource[] = fs
   .readdirSync(topics, { recursive: true, encoding: 'utf8' })
   .sort()
   .flatMap((name) => {
@@ -131,7 +131,7 @@ async function clickThrough(page: Page, place: string, steps: readonly Step[], o
   }
 }
 
-export async function playExample(screens: Screens, { id, file }: ExampleFile, onSlide?: OnSlide) {
+export async function playExample(screens: Screens, { id, file }: ExampleSource, onSlide?: OnSlide) {
   const { projector, player } = screens
   const parsed = parseLesson(fs.readFileSync(file, 'utf8'))
   if (!parsed.ok) throw new Error(parsed.problems[0]?.message)

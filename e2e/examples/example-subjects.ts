@@ -9,7 +9,7 @@ import { subjectOfPath } from '../../src/ui/session/objects/object-path'
 import { subjectId } from '../../src/ui/session/subject'
 
 /** One thing that must be drawn. One element that matches `selector` is enough. */
-export interface Subject {
+export interface ExpectedElement {
   readonly name: string
   readonly selector: string
 }
@@ -20,7 +20,7 @@ const storedObjects = (page: Page, kind: string) =>
   page.evaluate((one) => window.callLab('objects', [one]), kind)
 
 /** An object has a card, or else a close-up is about it. */
-async function objectSubjects(page: Page, target: ObjectsTarget): Promise<readonly Subject[]> {
+async function objectSubjects(page: Page, target: ObjectsTarget): Promise<readonly ExpectedElement[]> {
   const definitions = resolveResource(target.resource)
     ? []
     : await storedObjects(page, 'CustomResourceDefinition')
@@ -45,7 +45,7 @@ async function objectSubjects(page: Page, target: ObjectsTarget): Promise<readon
 const hasVisitors = ({ traffic }: LabState) => traffic !== undefined
 
 /** Returns what a target names at this moment. Empty if that doesn't exist yet, or any more. */
-export async function subjectsOf(page: Page, target: StageTarget): Promise<readonly Subject[]> {
+export async function subjectsOf(page: Page, target: StageTarget): Promise<readonly ExpectedElement[]> {
   const labState = () => page.evaluate(() => window.callLab('state'))
   switch (target.type) {
     case 'objects':
@@ -74,7 +74,7 @@ export async function subjectsOf(page: Page, target: StageTarget): Promise<reado
 }
 
 /** Runs in the page. Returns a sentence for each subject that the audience can't see well. */
-export function hiddenSubjects(subjects: readonly Subject[]): readonly string[] {
+export function hiddenSubjects(subjects: readonly ExpectedElement[]): readonly string[] {
   /** The excess that rounding and a border can cause, in pixels. */
   const tolerance = 2
   const parentsOf = ({ parentElement: parent }: Element): Element[] =>

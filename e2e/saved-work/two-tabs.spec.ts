@@ -3,7 +3,7 @@ import { type Random, randomStream } from '#engine/sim/random'
 import { collectConsole, withTimeout } from '../support/diagnostics'
 import { minimal, Playground } from '../support/page'
 import { firstRound, rounds } from '../support/rounds'
-import { installSecondClient, type StoredRun, storedRuns } from '../support/second-client'
+import { installSecondClient, type SavedRun, storedRuns } from '../support/second-client'
 
 const ACTIONS_PER_TAB = 6
 /** The timeout of one action in a tab, long enough even for a busy computer. */
@@ -140,7 +140,7 @@ class RoundChecker {
    * Checks the stored runs after both tabs are closed: no run is missing inputs, no test ConfigMap
    * in `oldNotes` is lost, and no two page loads wrote alternately to the same run.
    */
-  verify(runs: readonly StoredRun[], history: string): void {
+  verify(runs: readonly SavedRun[], history: string): void {
     const incomplete = runs.filter(({ isComplete }) => !isComplete)
     expect(incomplete, history).toEqual([])
     const notes = runs.flatMap((run) => run.notes)

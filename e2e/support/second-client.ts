@@ -56,7 +56,7 @@ export async function installSecondClient(
   await context.addInitScript(initSecondClient)
 }
 
-export interface StoredRun {
+export interface SavedRun {
   readonly id: string
   /**
    * Whether IndexedDB holds all of the run's journal inputs, judging by the count in the run's
@@ -72,7 +72,7 @@ export interface StoredRun {
  * Reads the stored runs directly from IndexedDB. `page` should be a same-origin page that doesn't
  * run the app.
  */
-export function storedRuns(page: Page): Promise<readonly StoredRun[]> {
+export function storedRuns(page: Page): Promise<readonly SavedRun[]> {
   return page.evaluate(async () => {
     const resultOf = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve, reject) => {

@@ -1,5 +1,5 @@
 // The messages between `ManifestClient` and its worker.
-import type { App, Place, Plan } from './additions/addition'
+import type { App, FieldPlace, Plan } from './additions/addition'
 import type { Note } from './notes/find-notes'
 import type { SchemaData } from './parse/kubernetes-schema'
 import type { ManifestDocument, ParsedManifest, TextRange } from './parse/parse-manifest'
@@ -10,13 +10,13 @@ export interface FieldRef {
   readonly path: readonly (string | number)[]
 }
 
-export interface WriteRequest {
+export interface TextWriteRequest {
   readonly text: string
   /** Where each of the file's objects is: its YAML document's index, and its path in a List. */
   readonly locations: readonly FieldRef[]
   readonly plan: Pick<Plan, 'fields' | 'objects' | 'after'>
   /** The fields whose ranges the caller needs. */
-  readonly places: readonly Place[]
+  readonly places: readonly FieldPlace[]
 }
 
 export interface Written {
@@ -34,7 +34,7 @@ export interface Written {
  * `advice` says how to reformat a line that prevents the edit. Undefined if an edit would change
  * another value too, as behind an anchor, an alias or a merge key.
  */
-export type WriteResult = Written | { readonly advice: string } | undefined
+export type TextWriteResult = Written | { readonly advice: string } | undefined
 
 /** A plan as the cluster would accept it, or else the API server's reason for refusing it. */
 export type TriedPlan = { readonly plan: Plan } | { readonly refusal: string }
@@ -69,7 +69,7 @@ export type ManifestQuery =
   | { readonly type: 'review'; readonly text: string; readonly schema: SchemaData | undefined }
   | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
   | { readonly type: 'try'; readonly app: App; readonly plan: Plan }
-  | { readonly type: 'write'; readonly request: WriteRequest }
+  | { readonly type: 'write'; readonly request: TextWriteRequest }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 
 /** The notes and objects of a manifest, computed while the user types. */
@@ -84,7 +84,7 @@ export interface ManifestResults {
   readonly format: FormatResult
   readonly notes: AnnotatedManifest
   readonly review: readonly ReviewedDocument[]
-  readonly write: WriteResult
+  readonly write: TextWriteResult
   readonly try: TriedPlan
   readonly yaml: readonly string[]
 }

@@ -2,22 +2,22 @@
  * Why one of the site's files hasn't arrived. `network`: the request failed or stalled. `gone`: the
  * host no longer has the file, or the browser refuses to request it again, so only a reload helps.
  */
-export type Outage = 'network' | 'gone'
+export type DownloadOutage = 'network' | 'gone'
 
-type Listener = (outage: Outage | undefined) => void
+type Listener = (outage: DownloadOutage | undefined) => void
 
 /** By the download or worker that reported it. */
-const outages = new Map<unknown, Outage>()
+const outages = new Map<unknown, DownloadOutage>()
 const listeners = new Set<Listener>()
 
 /** The worst outage in this page or worker. Undefined if no download is waiting. */
-export function currentOutage(): Outage | undefined {
+export function currentOutage(): DownloadOutage | undefined {
   const all = [...outages.values()]
   return all.includes('gone') ? 'gone' : all[0]
 }
 
 /** Replaces the outage that `source` reported earlier. Undefined ends it. */
-export function reportOutage(source: unknown, outage: Outage | undefined): void {
+export function reportOutage(source: unknown, outage: DownloadOutage | undefined): void {
   const before = currentOutage()
   if (outage) outages.set(source, outage)
   else outages.delete(source)

@@ -1,5 +1,5 @@
 // Downloads a file of the site itself, and retries until it has arrived.
-import { type Outage, reportOutage } from './outage'
+import { type DownloadOutage, reportOutage } from './outage'
 
 /** The pauses after the first failed attempts. The last one repeats. */
 const retryDelaysMs = [200, 1000, 2000]
@@ -36,7 +36,7 @@ async function fetchOnce(
   url: string,
   cache: RequestCache,
   onStall: () => void,
-): Promise<{ readonly text: string } | { readonly outage: Outage }> {
+): Promise<{ readonly text: string } | { readonly outage: DownloadOutage }> {
   const controller = new AbortController()
   let timers: ReturnType<typeof setTimeout>[] = []
   const clearTimers = () => timers.forEach(clearTimeout)
@@ -57,7 +57,7 @@ async function fetchOnce(
 }
 
 /** Undefined if the response is the requested file, which is never a page. */
-function outageOf({ ok, status, redirected, headers }: Response): Outage | undefined {
+function outageOf({ ok, status, redirected, headers }: Response): DownloadOutage | undefined {
   if (!ok) return goneStatuses.includes(status) ? 'gone' : 'network'
   if (!headers.get('content-type')?.startsWith('text/html')) return undefined
   // A network's login page comes by a redirect. Some hosts send index.html for a missing file.

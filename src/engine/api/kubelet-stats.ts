@@ -8,7 +8,7 @@ export interface CpuUsage {
   readonly cpuMillis: number
 }
 
-export interface Usage extends CpuUsage {
+export interface StatsUsage extends CpuUsage {
   readonly startedAt: number
   readonly workingSetBytes: number
 }
@@ -23,7 +23,7 @@ export interface Throttling {
   readonly recentPercent: number
 }
 
-export interface ContainerStats extends Usage {
+export interface ContainerStats extends StatsUsage {
   readonly id: string
   readonly name: string
   readonly throttling: Throttling
@@ -39,7 +39,7 @@ export interface RequestQueue {
 }
 
 /** A pod's usage. Its CPU time includes that of containers that have exited. */
-export interface PodStats extends Usage {
+export interface PodStats extends StatsUsage {
   readonly uid: string
   readonly namespace: string
   readonly name: string
@@ -51,7 +51,7 @@ export interface PodStats extends Usage {
 }
 
 /** The usage of a whole machine, and of its pods that have a running container. */
-export interface NodeStats extends Usage {
+export interface NodeStats extends StatsUsage {
   /** When the usage was read. */
   readonly at: number
   readonly pods: readonly PodStats[]

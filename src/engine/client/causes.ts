@@ -7,7 +7,7 @@ import type { RequestInfo } from '../api/machinery/request-info'
 import { controllerOf, type KubeObject, keyOf } from '../api/object'
 import type { RequestTrace } from '../api/request-trace'
 import {
-  type Cause,
+  type EventCause,
   type CauseRecord,
   type CauseStep,
   leadershipKey,
@@ -126,7 +126,7 @@ export interface Refusal {
 }
 
 /** The client and the target of the request that an API server is handling. */
-export interface Caller extends StepActor {
+export interface RequestCaller extends StepActor {
   readonly method: string
   readonly kind: string
   readonly subresource: string
@@ -134,8 +134,8 @@ export interface Caller extends StepActor {
 }
 
 /** The cause of an API server's task. `caller` is undefined in the server's own controllers. */
-export interface RequestCause extends Cause {
-  readonly caller?: Caller
+export interface RequestCause extends EventCause {
+  readonly caller?: RequestCaller
 }
 
 /** How etcd committed a write. */
@@ -269,27 +269,27 @@ export function lossKey(owner: string): StepKey {
 }
 
 /** Returns the write that removed a Node. Pods refer to their Node only by its name. */
-export function nodeDeletionCause(record: CauseRecord, name: string): Cause {
+export function nodeDeletionCause(record: CauseRecord, name: string): EventCause {
   return record.find(`Node/${name}/deleted`)
 }
 
 /** Returns the write that produced this version of the object. */
-export function versionCause(record: CauseRecord, object: KubeObject): Cause {
+export function versionCause(record: CauseRecord, object: KubeObject): EventCause {
   return record.find(Number(object.metadata.resourceVersion))
 }
 
-export function creationCause(record: CauseRecord, object: KubeObject): Cause {
+export function creationCause(record: CauseRecord, object: KubeObject): EventCause {
   return record.find(`${object.metadata.uid}`)
 }
 
 /** Returns the write that gave the object its present `generation`, and so its present spec. */
-export function specCause(record: CauseRecord, object: KubeObject): Cause {
+export function specCause(record: CauseRecord, object: KubeObject): EventCause {
   const { uid, generation = 1 } = object.metadata
   return generation > 1 ? record.find(`${uid}/${generation}`) : creationCause(record, object)
 }
 
 /** Returns the write that began the object's deletion. */
-export function deletionCause(record: CauseRecord, object: KubeObject): Cause {
+export function deletionCause(record: CauseRecord, object: KubeObject): EventCause {
   return record.find(`${object.metadata.uid}/deleted`)
 }
 
@@ -304,19 +304,19 @@ export function faultCause(
   record: CauseRecord,
   machine: string,
   processes: readonly string[] = nodeProcesses,
-): Cause {
+): EventCause {
   return record.faults.present(machine, processes) ?? unknownCause
 }
 
 /** Returns why a master's API server doesn't work: etcd's lack of a leader, or a fault of the master. */
-export function apiOutageCause(record: CauseRecord, machine: string): Cause {
+export function apiOutageCause(record: CauseRecord, machine: string): EventCause {
   const leadership = record.find(leadershipKey)
   const verb = record.step(leadership.steps[0] ?? 0)?.verb ?? 'elect'
   return verb === 'elect' ? faultCause(record, machine, ['kube-apiserver', 'etcd']) : leadership
 }
 
 /** Returns the step that last powered a machine on or healed its network. */
-export function recoveryCause(record: CauseRecord, machine: string): Cause {
+export function recoveryCause(record: CauseRecord, machine: string): EventCause {
   return record.faults.recovery(machine) ?? unknownCause
 }
 

@@ -3,7 +3,7 @@
 // which also works for a new leader that never received the event.
 import type { KubeObject } from '../api/object'
 import {
-  type Cause,
+  type EventCause,
   type CauseRecord,
   type CauseStep,
   mergeCauses,
@@ -14,20 +14,20 @@ import type { ProcessEnv } from '../sim/process'
 import type { Task } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import { type Write, writeOf } from './causes'
-import type { Rule } from './rules'
+import type { DecisionRule } from './rules'
 
 /** Returns `because` with a decision. `Decision.saw` describes the form of `saw`. */
-export function explain(saw: string, because: Cause, count?: number): Cause {
+export function explain(saw: string, because: EventCause, count?: number): EventCause {
   return { steps: because.steps, decision: count === undefined ? { saw } : { saw, count } }
 }
 
 /** Adds the rule that an explained decision follows. */
-export function withRule(cause: Cause, rule: Rule | undefined): Cause {
+export function withRule(cause: EventCause, rule: DecisionRule | undefined): EventCause {
   return rule && cause.decision ? { ...cause, decision: { ...cause.decision, rule } } : cause
 }
 
 /** Runs a task with the given cause. The calling task then continues with its own cause. */
-export function* withCause<T>(record: CauseRecord, cause: Cause, task: Task<T>): Task<T> {
+export function* withCause<T>(record: CauseRecord, cause: EventCause, task: Task<T>): Task<T> {
   const outer = record.current
   record.current = cause
   const result = yield* task
@@ -36,17 +36,17 @@ export function* withCause<T>(record: CauseRecord, cause: Cause, task: Task<T>):
 }
 
 /** Returns a step as a cause, or the unknown cause if there is no step. */
-export function causeOf(step: CauseStep | undefined): Cause {
+export function causeOf(step: CauseStep | undefined): EventCause {
   return step ? { steps: [step.id] } : unknownCause
 }
 
 /** Returns the cause whose decisive step happened later. */
-export function laterCause(a: Cause, b: Cause): Cause {
+export function laterCause(a: EventCause, b: EventCause): EventCause {
   return (b.steps[0] ?? 0) > (a.steps[0] ?? 0) ? b : a
 }
 
 /** Returns the decisive cause, followed by the events that queued the running sync. */
-export function withTrigger(record: CauseRecord, decisive: Cause): Cause {
+export function withTrigger(record: CauseRecord, decisive: EventCause): EventCause {
   return decisive.steps.length > 0 ? mergeCauses(decisive, record.current) : decisive
 }
 
@@ -63,7 +63,7 @@ export function changeCause<T extends KubeObject>(
   record: CauseRecord,
   object: KubeObject,
   differs: (before: T) => boolean,
-): Cause {
+): EventCause {
   let step = findStep(record, Number(object.metadata.resourceVersion))
   while (step) {
     const { before, previousRevision } = writeOf(step) as Write
@@ -99,7 +99,7 @@ export function specChangeCause<T extends KubeObject>(
   record: CauseRecord,
   object: T,
   differs: (before: T, after: T) => boolean,
-): Cause {
+): EventCause {
   for (const { step, before, after } of specChanges(record, object)) {
     if (!before || differs(before, after)) return causeOf(step)
   }
@@ -118,8 +118,8 @@ export interface Timeout {
 export function recordTimeout(
   { causes, self }: ProcessEnv,
   timeout: Timeout,
-  because: Cause,
-): Cause {
+  because: EventCause,
+): EventCause {
   const action = { ...timeout, verb: 'timeout', machine: self.machine }
   return causes.within({ steps: because.steps }, () => causes.add(action))
 }

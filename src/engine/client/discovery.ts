@@ -5,7 +5,7 @@ import type { ResourceRef } from '../api/object'
 import { compareText } from '../std/go-text'
 
 /** One version of one resource, as reported by API discovery. */
-export interface ApiResource extends ResourceRef {
+export interface ResourceVersionInfo extends ResourceRef {
   readonly singular: string
   readonly shortNames: readonly string[]
   readonly categories: readonly string[]
@@ -44,7 +44,7 @@ interface DiscoveredResource {
 export const discoveryMediaType =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json'
 
-export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
+export function resourcesOf({ items }: Discovery): readonly ResourceVersionInfo[] {
   return items.flatMap(({ metadata, versions }) =>
     versions.flatMap(({ version, resources = [] }, index) =>
       resources.map((found) => ({
@@ -81,12 +81,12 @@ export function staleVersionsOf({ items }: Discovery): readonly string[] {
  * if nothing matches.
  */
 export function findResource(
-  all: readonly ApiResource[],
+  all: readonly ResourceVersionInfo[],
   typeName: string,
-): ApiResource | undefined {
+): ResourceVersionInfo | undefined {
   const short = typeName.split('.')[0] as string
   const [name = '', ...rest] = typeName.toLowerCase().split('.')
-  const isNamed = ({ resource, singular, kind, shortNames }: ApiResource) =>
+  const isNamed = ({ resource, singular, kind, shortNames }: ResourceVersionInfo) =>
     [resource, singular, kind.toLowerCase()].includes(name) || shortNames.includes(short)
   const named = all.filter(isNamed)
   if (rest.length === 0) return named.find(({ isPreferred }) => isPreferred) ?? named[0]
@@ -108,10 +108,10 @@ export function findResource(
  * serve that kind in that version.
  */
 export function findKind(
-  all: readonly ApiResource[],
+  all: readonly ResourceVersionInfo[],
   apiVersion: string,
   kind: string,
-): ApiResource | undefined {
+): ResourceVersionInfo | undefined {
   return all.find((resource) => resource.kind === kind && groupVersionOf(resource) === apiVersion)
 }
 
@@ -136,7 +136,7 @@ export const nameOf = (ref: ResourceRef, name: string) => `${fullKind(ref)}/${na
  * Returns the resources of a category such as `all`, in their preferred versions and sorted by
  * group.
  */
-export function inCategory(all: readonly ApiResource[], category: string): readonly ApiResource[] {
+export function inCategory(all: readonly ResourceVersionInfo[], category: string): readonly ResourceVersionInfo[] {
   const found = all.filter(
     ({ categories, isPreferred }) => isPreferred && categories.includes(category),
   )

@@ -3,7 +3,7 @@ import { apiFixture } from '../../testing/fixtures/api-fixture'
 import type { Pod } from '../api/generated/core-v1'
 import { CONFIGMAPS, PODS } from '../api/resources'
 import type { StreamEnd } from '../sim/network'
-import type { Process, ProcessEnv } from '../sim/process'
+import type { MachineProcess, ProcessEnv } from '../sim/process'
 import { Simulation } from '../sim/simulation'
 import { type Micros, millis, seconds } from '../sim/time'
 import { ApiClient, type ObjectList } from './api-client'
@@ -45,7 +45,7 @@ const added = (name: string, version: number): WatchEvent => ({
 })
 
 /** A fake API server that sends scripted responses and records the requests. */
-class ScriptedServer implements Process {
+class ScriptedServer implements MachineProcess {
   readonly requests: string[] = []
   readonly times: Micros[] = []
   readonly #env: ProcessEnv
@@ -108,7 +108,7 @@ function runScript(
   const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500, freezes: true })
   let server: ScriptedServer | undefined
   let informer: Informer<Pod> | undefined
-  const add = (id: string, start: (env: ProcessEnv) => Process) => {
+  const add = (id: string, start: (env: ProcessEnv) => MachineProcess) => {
     const boot = { id, ip: id, bootMicros: 1 }
     sim.addMachine({ ...boot, boot: (host) => void host.start(id, start) }).powerOn()
   }

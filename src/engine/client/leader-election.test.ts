@@ -3,7 +3,7 @@ import { type ApiFixture, admin, apiFixture } from '../../testing/fixtures/api-f
 import type { Lease } from '../api/generated/coordination-v1'
 import { LEASES } from '../api/resources'
 import type { Machine } from '../sim/machine'
-import type { Process, ProcessEnv } from '../sim/process'
+import type { MachineProcess, ProcessEnv } from '../sim/process'
 import { randomStream } from '../sim/random'
 import { type Micros, millis, seconds } from '../sim/time'
 import { ApiClient } from './api-client'
@@ -15,7 +15,7 @@ const leaseKey = { namespace: 'kube-system', name: 'test' }
  * A test process that takes part in leader election, and rejoins the election whenever it loses the
  * lease.
  */
-class Candidate implements Process {
+class Candidate implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   #election: LeaderElection

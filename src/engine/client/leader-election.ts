@@ -3,7 +3,7 @@ import type { Lease } from '../api/generated/coordination-v1'
 import { addFields } from '../api/kinds/copy-on-write'
 import { formatMicroTime } from '../api/machinery/time'
 import { LEASES } from '../api/resources'
-import { type Cause, unknownCause } from '../sim/causes'
+import { type EventCause, unknownCause } from '../sim/causes'
 import type { ProcessEnv } from '../sim/process'
 import { Future, firstOf, type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
@@ -241,12 +241,12 @@ export class LeaderElection {
   }
 
   /** Returns why renewals fail: etcd has no leader, or this machine has a fault. */
-  #renewalFailureCause(): Cause {
+  #renewalFailureCause(): EventCause {
     const { causes, self } = this.#env
     return apiOutageCause(causes, self.machine)
   }
 
-  #recordTimeout(text: string, cause: Cause): void {
+  #recordTimeout(text: string, cause: EventCause): void {
     const { causes, self } = this.#env
     const { namespace, name } = this.#options
     const object = { kind: 'Lease', namespace, name }

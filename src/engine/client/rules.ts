@@ -26,9 +26,9 @@ export const constraintPlugins = [
   'NodePorts',
 ] as const
 
-export type Rule =
+export type DecisionRule =
   | (WorkloadRule & { readonly workload: StepObject })
   | { readonly kind: 'constraint'; readonly plugin: (typeof constraintPlugins)[number] }
 
 /** The figures of a kind of rule. */
-export type RuleOf<Kind extends Rule['kind']> = Rule & { readonly kind: Kind }
+export type RuleOf<Kind extends DecisionRule['kind']> = DecisionRule & { readonly kind: Kind }

@@ -1,4 +1,4 @@
-import { type Cause, type CauseRecord, mergeCauses, unknownCause } from '../sim/causes'
+import { type EventCause, type CauseRecord, mergeCauses, unknownCause } from '../sim/causes'
 import type { Clock, ProcessEnv } from '../sim/process'
 import { Future, type Task } from '../sim/task'
 import { type Micros, micros, millis, seconds } from '../sim/time'
@@ -34,7 +34,7 @@ export class WorkQueue {
   readonly #clock: Clock
   readonly #record: CauseRecord
   /** The merged causes of the adds and failed syncs of each key that awaits a sync. */
-  readonly #causes = new Map<string, Cause>()
+  readonly #causes = new Map<string, EventCause>()
   readonly #queued = new Set<string>()
   /** Keys that `demoteQueued` has put behind all keys in `#queued`. */
   readonly #lowPriority = new Set<string>()
@@ -89,7 +89,7 @@ export class WorkQueue {
   }
 
   /** Returns why a key that `take` resolved with was queued. Call it once per sync. */
-  takeCause(key: string): Cause {
+  takeCause(key: string): EventCause {
     const cause = this.#causes.get(key) ?? unknownCause
     this.#causes.delete(key)
     return cause

@@ -3,7 +3,7 @@ import { hypotheticalClusterFactory } from '../control-plane/scheduler/hypotheti
 import { type ExpanderName, expanderNames } from '../lab/spec/spec'
 import { LazyModule } from '../sim/lazy-module'
 import { type ComponentFactory, withModule } from './control-plane/command'
-import type { Flags } from './control-plane/flags'
+import type { ComponentFlags } from './control-plane/flags'
 import { commandFailed } from './control-plane/startup-failure'
 
 const autoscalerModule = new LazyModule(
@@ -44,7 +44,7 @@ const isExpander = (name: string): name is ExpanderName =>
   expanderNames.some((known) => known === name)
 
 function settingsOf(
-  flags: Flags,
+  flags: ComponentFlags,
   bounds: AutoscalerSettings['bounds'],
 ): Omit<AutoscalerSettings, 'expander'> {
   const defaults = defaultAutoscaler

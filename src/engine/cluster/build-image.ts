@@ -1,4 +1,4 @@
-import type { LabCommand, LineNote } from '../lab/commands/commands'
+import type { LabCommand, DockerfileNote } from '../lab/commands/commands'
 import { type ContextFile, registryPlace } from '../lab/commands/docker'
 import { buildImage } from '../node/runtime/build/build-image'
 import { digestOf, parseImageName } from '../node/runtime/images/image-name'
@@ -14,12 +14,12 @@ export type BuildCommand = Extract<LabCommand, { type: 'buildImage' }>
 
 /** The result of an image build: its warnings (`notes`), or the error that stopped it (`fault`). */
 export interface BuildReport {
-  readonly fault?: LineNote
-  readonly notes?: readonly LineNote[]
+  readonly fault?: DockerfileNote
+  readonly notes?: readonly DockerfileNote[]
   /** The files of the context that COPY and ADD read. Undefined unless Docker built the image. */
   readonly used?: readonly ContextFile[]
   /** The RUN instructions that were taken as done. Undefined unless Docker built the image. */
-  readonly skipped?: readonly LineNote[]
+  readonly skipped?: readonly DockerfileNote[]
 }
 
 /**

@@ -25,8 +25,8 @@ import type {
 import { shellPath } from '../lab/lab'
 import type { ReplayableState } from '../lab/lesson-checks/lab-value'
 import type { StepStatus } from '../lab/lessons/lesson-step'
-import type { FinalState, Outcome } from '../lab/runs/outcome'
-import type { Input } from '../lab/runs/run'
+import type { FinalState, RunOutcome } from '../lab/runs/outcome'
+import type { RunInput } from '../lab/runs/run'
 import type { ClusterSpec } from '../lab/spec/spec'
 import { isSystemNamespace } from '../lab/spec/system-namespaces'
 import type { ApiHealth, LabState } from '../lab/state'
@@ -70,7 +70,7 @@ import type { Outside } from './outside'
 import { withEgressPolicies } from './pod-egress'
 import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
 import { Registries } from './registries'
-import { Storage } from './storage'
+import { ClusterStorage } from './storage'
 import { failureExplainers } from './traffic/failure-explainers'
 import { IngressHostResolver } from './traffic/ingress-hosts'
 import { RequestObserver } from './traffic/request-observer'
@@ -142,7 +142,7 @@ export class Cluster {
     const requestLog = new RequestLog(() => this.sim.now, isSystemNamespace)
     this.actions = new UserActions(() => newestMember(this.sim, spec), requestLog)
     this.#machineHistory = new MachineHistory(this.sim)
-    const storage = spec.storage ? new Storage(this.sim, spec, extras) : undefined
+    const storage = spec.storage ? new ClusterStorage(this.sim, spec, extras) : undefined
     let fileServer: PortService | undefined
     this.#machineDeps = {
       actions: this.actions,
@@ -207,7 +207,7 @@ export class Cluster {
   }
 
   /** The storage backend. Undefined unless the cluster has the CSI driver. */
-  get storage(): Storage | undefined {
+  get storage(): ClusterStorage | undefined {
     return this.#machineDeps.storage
   }
 
@@ -294,8 +294,8 @@ export class Cluster {
   /** The net effect of the user's actions on objects, machines and files. */
   outcome(
     pending: FinalState['pending'],
-    inputs: readonly Input[] = [],
-  ): Outcome & { readonly state: FinalState } {
+    inputs: readonly RunInput[] = [],
+  ): RunOutcome & { readonly state: FinalState } {
     const { objects, changes, deleted } = this.actions.writes.describe()
     const machines = this.#machineHistory.describe(this.#machineStates())
     const files = this.#laptopProcess.describeFiles()

@@ -1,5 +1,5 @@
 import type { Machine } from '../sim/machine'
-import type { Process, ProcessEnv } from '../sim/process'
+import type { MachineProcess, ProcessEnv } from '../sim/process'
 import { type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 
@@ -24,7 +24,7 @@ const pollInterval: Micros = seconds(1)
  * Maintains the masters of a managed offering (GKE, EKS or AKS): restarts lost masters and performs
  * rolling upgrades.
  */
-export class HostedMasterRepair implements Process {
+export class HostedMasterRepair implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #masters: () => readonly Machine[]
   readonly #repairs = new Set<string>()

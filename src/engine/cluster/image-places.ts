@@ -1,4 +1,4 @@
-import { dockerPlace, type ImagePlace, type ImageTag, registryPlace } from '../lab/commands/docker'
+import { dockerPlace, type ImagePlace, type PushedTag, registryPlace } from '../lab/commands/docker'
 import {
   fullImageName,
   fullNameOf,
@@ -33,7 +33,7 @@ export class ImagePlaces {
   }
 
   /** Returns an error message on failure. */
-  setTag({ image, places, source }: ImageTag): string | undefined {
+  setTag({ image, places, source }: PushedTag): string | undefined {
     const down = places.find((place) => place !== registryPlace && !this.list(place))
     if (down) return `the container runtime of ${down} isn't running`
     const found = source && this.resolve(source.place, source.image)

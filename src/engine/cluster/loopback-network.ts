@@ -16,7 +16,7 @@ import type {
   NetworkResult,
   PortService,
   Socket,
-  Transport,
+  IpProtocol,
 } from '../userland/net/network'
 
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
@@ -112,7 +112,7 @@ export class LoopbackNetwork extends ContainerNetwork {
   }
 
   /** Also resets the local connections to the port. */
-  override close(port: number, protocol?: Transport): void {
+  override close(port: number, protocol?: IpProtocol): void {
     super.close(port, protocol)
     if (protocol !== 'udp') this.#env.host.withdraw(hostServerName(port))
     for (const [result, pendingPort] of this.#pendingRequests) {

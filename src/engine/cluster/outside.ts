@@ -2,7 +2,7 @@ import { ApiClient, type ClientOptions } from '../client/api-client'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import { type ApiRequest, type ApiResponse, type Identity, ownUserAgent } from '../client/request'
 import type { WatchHandle, WatchSink } from '../client/transport'
-import type { Process, ProcessEnv } from '../sim/process'
+import type { MachineProcess, ProcessEnv } from '../sim/process'
 import type { Future, Task } from '../sim/task'
 import { seconds } from '../sim/time'
 import { isReadOnly } from './read-only'
@@ -29,7 +29,7 @@ const requestTimeout = seconds(70)
  * The API client on the user's computer, through which the page and an external kubectl send
  * requests. Read-only requests run in the mirror, and all others become part of the run.
  */
-export class Outside implements Process {
+export class Outside implements MachineProcess {
   readonly env: ProcessEnv
   readonly #inputClient: ApiClient
   readonly #readOnlyClient: ApiClient

@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../lab/spec/spec'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
-import type { Server, ServerAddress } from '../terminal-tools/kubectl/environment'
+import type { ServerHandle, ServerAddress } from '../terminal-tools/kubectl/environment'
 import { kubectlProgram } from '../terminal-tools/workstation/kubectl-program'
 import type { NetworkError } from '../userland/net/network'
 import type { Process, Program } from '../userland/shell/process'
@@ -36,7 +36,7 @@ function dialFromPod(
   { env, spec }: { readonly env: ProcessEnv; readonly spec: ClusterSpec },
   { computer, isFromExec }: Process,
   address: ServerAddress,
-): Server {
+): ServerHandle {
   const [, host = '', port = '443'] = /^\w+:\/\/([^:/]*)(?::(\d+))?/.exec(address.url) ?? []
   const dial = kubectlDial(env, undefined, 'http-client')
   const server = dial({ ...address, url: `https://${apiServerOf(spec)}`, isAdministrator: false })

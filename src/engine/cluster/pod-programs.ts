@@ -11,7 +11,7 @@ import { apiServerOf, outsideName } from './addresses'
 import { withModule } from './control-plane/command'
 import { componentImages } from './control-plane/images'
 import type { Extras } from './extras'
-import type { Storage } from './storage'
+import type { ClusterStorage } from './storage'
 
 type PodPrograms = { readonly [repository: string]: PodProgram }
 
@@ -90,7 +90,7 @@ export function podProgramsOf(
 /** The CSI driver's program. Without a storage backend, the driver's image has none. */
 export function storagePrograms(
   spec: ClusterSpec,
-  storage: Storage | undefined,
+  storage: ClusterStorage | undefined,
   extras: () => Extras,
 ): PodPrograms {
   if (!storage) return {}

@@ -41,7 +41,7 @@ export interface DiskProvider {
  * A cluster's storage backend and its faults. In a cloud, the provider's API passes disk requests
  * to it. Elsewhere it has its own machine. The backend's code is loaded at the first request.
  */
-export class Storage {
+export class ClusterStorage {
   /** Undefined unless the cluster runs in a cloud. */
   provider: DiskProvider | undefined
   readonly #sim: Simulation

@@ -3,7 +3,7 @@ import type { Lease } from '../api/generated/coordination-v1'
 import { semanticEqual } from '../api/machinery/semantic-equal'
 import type { KubeObject } from '../api/object'
 import {
-  type Caller,
+  type RequestCaller,
   type Commit,
   type RequestCause,
   stepObject,
@@ -13,7 +13,7 @@ import {
 } from '../client/causes'
 import type { AppliedWrite } from '../control-plane/etcd/applier'
 import type { EtcdMember } from '../control-plane/etcd/member'
-import type { WatchEvent } from '../control-plane/etcd/rpc'
+import type { EtcdEvent } from '../control-plane/etcd/rpc'
 import type { Simulation } from '../sim/simulation'
 import { memberOn } from './etcd-members'
 
@@ -38,7 +38,7 @@ export class WriteRecorder {
 
   record({ origin, events, raftIndex }: AppliedWrite): void {
     // An API server's transaction writes its object first. Further keys hold allocations.
-    const event = events[0] as WatchEvent
+    const event = events[0] as EtcdEvent
     const before = event.prevKv?.value as KubeObject | undefined
     const after = event.type === 'put' ? (event.kv.value as KubeObject) : undefined
     const object = after ?? before
@@ -114,7 +114,7 @@ function isRoutine(before: KubeObject | undefined, after: KubeObject | undefined
 function isMeasurement(
   before: KubeObject | undefined,
   after: KubeObject | undefined,
-  caller: Caller | undefined,
+  caller: RequestCaller | undefined,
 ): boolean {
   if (caller?.actor !== 'horizontal-pod-autoscaler' || caller.subresource !== 'status') return false
   const [old, present] = [before, after].map((autoscaler) => {
@@ -131,11 +131,11 @@ function isMeasurement(
  * Returns the client that requested a write. Undefined if the API server wrote on its own, such as
  * a quota's usage while it admitted a pod.
  */
-function callerOf({ caller }: RequestCause, object: KubeObject): Caller | undefined {
+function callerOf({ caller }: RequestCause, object: KubeObject): RequestCaller | undefined {
   return caller?.kind === object.kind ? caller : undefined
 }
 
-function verbOf({ before, after }: Write, caller: Caller | undefined): WriteVerb {
+function verbOf({ before, after }: Write, caller: RequestCaller | undefined): WriteVerb {
   if (!before) return 'create'
   if (caller?.subresource === 'binding') return 'bind'
   const wasDeleted = before.metadata.deletionTimestamp !== undefined

@@ -47,7 +47,7 @@ export interface DecisionTable {
 }
 
 /** Why the running code runs. */
-export interface Cause {
+export interface EventCause {
   /** The steps that led here, the decisive one first. Empty if the cause is unknown. */
   readonly steps: readonly StepId[]
   readonly decision?: Decision | undefined
@@ -55,7 +55,7 @@ export interface Cause {
   readonly action?: Action | undefined
 }
 
-export const unknownCause: Cause = { steps: [] }
+export const unknownCause: EventCause = { steps: [] }
 
 /** The part of a step that the acting component supplies. */
 export interface StepAction {
@@ -97,7 +97,7 @@ export type StepKey = string | number
 export const leadershipKey: StepKey = 'leadership'
 
 /** Combines two causes. The decisive step and the decision are those of `first`. */
-export function mergeCauses(first: Cause, second: Cause): Cause {
+export function mergeCauses(first: EventCause, second: EventCause): EventCause {
   if (first.steps.length === 0) return second
   if (first.steps.length >= causesPerStepMax) return first
   const added = second.steps.filter((id) => !first.steps.includes(id))
@@ -112,7 +112,7 @@ export function mergeCauses(first: Cause, second: Cause): Cause {
  */
 export class CauseRecord {
   /** The cause of the running code. An assignment lasts until the task or event ends. */
-  current: Cause = unknownCause
+  current: EventCause = unknownCause
   readonly faults = new FaultCauses()
   readonly actions: Actions
   readonly gaps: GapRecord
@@ -128,7 +128,7 @@ export class CauseRecord {
   readonly #listeners = new Set<(step: CauseStep) => void>()
   #lastId: StepId = 0
   /** The step of a running `attempt`, until it is certain that the attempt has an effect. */
-  #attempted: readonly [StepAction, Cause] | undefined
+  #attempted: readonly [StepAction, EventCause] | undefined
 
   constructor(now: () => Micros, capacity = stepsMax) {
     this.actions = new Actions(now)
@@ -172,7 +172,7 @@ export class CauseRecord {
    * Records a step whose cause is the current one, and returns the step as a cause for later work.
    * `find` returns it under each of `keys`, until a later step takes the key.
    */
-  add(action: StepAction, keys?: readonly StepKey[]): Cause {
+  add(action: StepAction, keys?: readonly StepKey[]): EventCause {
     if (this.#attempted) this.#confirmAttempt()
     const id = ++this.#lastId
     const position = (id - 1) % this.#capacity
@@ -205,7 +205,7 @@ export class CauseRecord {
   }
 
   /** Makes `find` return the decisive step of `cause` under one more key. */
-  addKey(key: StepKey, { steps: [id = 0] }: Cause): void {
+  addKey(key: StepKey, { steps: [id = 0] }: EventCause): void {
     if (this.#attempted) this.#confirmAttempt()
     if (!this.step(id)) return
     const position = (id - 1) % this.#capacity
@@ -266,7 +266,7 @@ export class CauseRecord {
   }
 
   /** Returns the latest step with this key as a cause, or the unknown cause if there is none. */
-  find(key: StepKey): Cause {
+  find(key: StepKey): EventCause {
     const id = this.#byKey.get(key)
     return id === undefined ? unknownCause : { steps: [id] }
   }
@@ -275,13 +275,13 @@ export class CauseRecord {
    * Attaches a decision to the steps that the running task causes from now on. If `because` is
    * known, it replaces the current cause.
    */
-  decide(decision: Decision, because: Cause = unknownCause): void {
+  decide(decision: Decision, because: EventCause = unknownCause): void {
     const { steps } = because.steps.length > 0 ? because : this.current
     this.current = { steps, decision }
   }
 
   /** Runs `action` with the given cause, then restores the current one. */
-  within<T>(cause: Cause, action: () => T): T {
+  within<T>(cause: EventCause, action: () => T): T {
     const outer = this.current
     this.current = cause
     try {

@@ -1,20 +1,20 @@
-import type { Cause } from './causes'
+import type { EventCause } from './causes'
 
 interface Exit {
-  readonly cause: Cause
+  readonly cause: EventCause
   /** The start of the process that replaced it. Undefined while there is none. */
-  restart: Cause | undefined
+  restart: EventCause | undefined
 }
 
 /** The causes of one machine's present faults. */
 interface MachineFaults {
-  power: Cause | undefined
+  power: EventCause | undefined
   /** The latest exit of each process since the machine booted, by process name. */
   readonly exits: Map<string, Exit>
   /** The causes of the faulty links to and from the machine, by the link's key. */
-  readonly links: Map<number, Cause>
+  readonly links: Map<number, EventCause>
   /** The cause that ended the machine's last power or link fault. */
-  recovery: Cause | undefined
+  recovery: EventCause | undefined
 }
 
 /**
@@ -24,7 +24,7 @@ interface MachineFaults {
 export class FaultCauses {
   readonly #machines = new Map<string, MachineFaults>()
 
-  setPower(machine: string, isFaulty: boolean, cause: Cause): void {
+  setPower(machine: string, isFaulty: boolean, cause: EventCause): void {
     const faults = this.#of(machine)
     if (isFaulty) faults.power ??= cause
     else faults.recovery = cause
@@ -32,16 +32,16 @@ export class FaultCauses {
     faults.exits.clear()
   }
 
-  setExited(machine: string, process: string, cause: Cause): void {
+  setExited(machine: string, process: string, cause: EventCause): void {
     this.#of(machine).exits.set(process, { cause, restart: undefined })
   }
 
-  setStarted(machine: string, process: string, cause: Cause): void {
+  setStarted(machine: string, process: string, cause: EventCause): void {
     const exit = this.#machines.get(machine)?.exits.get(process)
     if (exit) exit.restart = cause
   }
 
-  setLink(machine: string, link: number, isFaulty: boolean, cause: Cause): void {
+  setLink(machine: string, link: number, isFaulty: boolean, cause: EventCause): void {
     const faults = this.#of(machine)
     if (isFaulty) faults.links.set(link, cause)
     else if (faults.links.delete(link)) faults.recovery = cause
@@ -51,7 +51,7 @@ export class FaultCauses {
    * Returns why `processes` on a machine don't respond: its power, their exit, or the fault that
    * affects most of its links. Undefined if there is no such fault.
    */
-  present(machine: string, processes: readonly string[]): Cause | undefined {
+  present(machine: string, processes: readonly string[]): EventCause | undefined {
     const faults = this.#machines.get(machine)
     if (!faults) return undefined
     const exit = processes
@@ -61,13 +61,13 @@ export class FaultCauses {
   }
 
   /** Returns the latest exit of a process since its machine booted, even if it runs again. */
-  lastExit(machine: string, process: string): Cause | undefined {
+  lastExit(machine: string, process: string): EventCause | undefined {
     return this.#machines.get(machine)?.exits.get(process)?.cause
   }
 
   /** Returns the latest fault or recovery that affected a process on any of the machines. */
-  latestChange(machines: readonly string[], process: string): Cause {
-    let latest: Cause = { steps: [] }
+  latestChange(machines: readonly string[], process: string): EventCause {
+    let latest: EventCause = { steps: [] }
     for (const machine of machines) {
       const { recovery, exits } = this.#of(machine)
       for (const cause of [
@@ -82,7 +82,7 @@ export class FaultCauses {
   }
 
   /** Returns what last powered the machine on or healed one of its links. */
-  recovery(machine: string): Cause | undefined {
+  recovery(machine: string): EventCause | undefined {
     return this.#machines.get(machine)?.recovery
   }
 
@@ -96,9 +96,9 @@ export class FaultCauses {
   }
 }
 
-function mostCommon(causes: Iterable<Cause>): Cause | undefined {
-  const counts = new Map<Cause, number>()
-  let best: Cause | undefined
+function mostCommon(causes: Iterable<EventCause>): EventCause | undefined {
+  const counts = new Map<EventCause, number>()
+  let best: EventCause | undefined
   for (const cause of causes) {
     const count = (counts.get(cause) ?? 0) + 1
     counts.set(cause, count)

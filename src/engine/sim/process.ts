@@ -11,7 +11,7 @@ import type { Micros } from './time'
  * state; `start` begins the work. When the process or its machine dies, none of its code runs
  * again, not even cleanup: its timers, tasks, ports and streams are discarded.
  */
-export interface Process {
+export interface MachineProcess {
   start(): void
   /**
    * Handles SIGTERM: the process finishes what it must and then calls `env.exit(0)`. A process
@@ -30,7 +30,7 @@ export interface Process {
   inspect?(): unknown
 }
 
-export type ProcessFactory = (env: ProcessEnv) => Process
+export type ProcessFactory = (env: ProcessEnv) => MachineProcess
 
 export interface Timer {
   cancel(): void
@@ -139,7 +139,7 @@ export interface ProcessHandle {
    */
   readonly exited: Future<number>
   /** The process's program object, for inspection and for other processes on the same machine. */
-  readonly program: Process
+  readonly program: MachineProcess
   terminate(): void
   kill(): void
 }

@@ -1,7 +1,7 @@
 // Runs tasks and future callbacks, for both the main event loop and the one for read-only requests
 // (the mirror).
 
-import type { Cause, CauseRecord } from './causes'
+import type { EventCause, CauseRecord } from './causes'
 import type { Runnable } from './runnable'
 import type { Owner } from './simulation'
 import { Future, type Task, type Waiter } from './task'
@@ -34,7 +34,7 @@ export function runAction(owner: Owner, action: Runnable): void {
 /** A callback that runs when a future resolves, unless its owner has died. */
 export class Continuation<T> implements Waiter<T>, Resumable {
   readonly #queue: RunQueue
-  readonly #cause: Cause
+  readonly #cause: EventCause
   readonly #owner: Owner
   readonly #action: (value: T) => void
   #value: T | undefined
@@ -76,7 +76,7 @@ export class TaskRunner<T> implements Waiter<unknown>, Resumable {
   readonly #owner: Owner
   readonly #task: Task<T>
   /** The task's own cause, which it keeps across waits. */
-  #cause: Cause
+  #cause: EventCause
   #value: unknown = undefined
 
   constructor(queue: RunQueue, owner: Owner, task: Task<T>) {

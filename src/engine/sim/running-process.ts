@@ -1,4 +1,4 @@
-import type { Cause } from './causes'
+import type { EventCause } from './causes'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
 import type { Mirror } from './mirror'
@@ -8,7 +8,7 @@ import type {
   Clock,
   MirrorEnv,
   NoteListener,
-  Process,
+  MachineProcess,
   ProcessEnv,
   ProcessFactory,
   ProcessHandle,
@@ -37,7 +37,7 @@ export class RunningProcess implements ProcessHandle, Owner {
   readonly machine: string
   readonly process: string
   readonly index: number
-  program: Process
+  program: MachineProcess
   readonly exited = new Future<number>()
   readonly ports: PortSet
   readonly startedAt: Micros
@@ -54,7 +54,7 @@ export class RunningProcess implements ProcessHandle, Owner {
    */
   #mirrorPorts: PortSet | undefined
   /** The cause of SIGTERM, and so of a later clean exit. Undefined without that signal. */
-  #stopCause: Cause | undefined
+  #stopCause: EventCause | undefined
 
   constructor(machine: Machine, name: string, options: ProcessOptions) {
     this.#machine = machine
@@ -120,7 +120,7 @@ export class RunningProcess implements ProcessHandle, Owner {
     })
   }
 
-  #record(verb: string, text: string, detail?: unknown): Cause {
+  #record(verb: string, text: string, detail?: unknown): EventCause {
     const { machine, name: actor } = this
     return this.#machine.sim.causes.add({ actor, verb, machine, text, detail })
   }

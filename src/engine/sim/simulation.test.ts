@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { EventQueue, type QueuedEvent } from './event-queue'
-import type { MachineHost, MirrorEnv, Process, ProcessEnv, ProcessFactory } from './process'
+import type { MachineHost, MirrorEnv, MachineProcess, ProcessEnv, ProcessFactory } from './process'
 import { randomStream } from './random'
 import { Callback } from './runnable'
 import { Simulation } from './simulation'
 import { type Task, wait } from './task'
 import { millis, minutes, seconds, toKernelTime } from './time'
 
-class Echo implements Process {
+class Echo implements MachineProcess {
   readonly env: ProcessEnv
   constructor(env: ProcessEnv) {
     this.env = env

@@ -1,6 +1,6 @@
 import { assert } from '../std/assert'
 import { deepFreeze } from '../std/freeze'
-import { type Cause, CauseRecord, unknownCause } from './causes'
+import { type EventCause, CauseRecord, unknownCause } from './causes'
 import { EventQueue, type QueuedEvent } from './event-queue'
 import { LinkLayer } from './link-layer'
 import { Machine, type MachineSpec } from './machine'
@@ -44,7 +44,7 @@ export interface SimEvent extends QueuedEvent {
   /** The id of the event that scheduled this one, for the trace. */
   readonly cause: number
   /** The cause of the code that scheduled this event, which its action inherits. */
-  readonly inherited: Cause
+  readonly inherited: EventCause
   action: Runnable | undefined
 }
 

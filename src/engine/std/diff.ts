@@ -1,7 +1,7 @@
 import { diffArrays } from 'diff/lib/diff/array.js'
 
 /** A range of lines in the first file, and the range that replaces it in the second: `[from, to)`. */
-export interface Change {
+export interface DiffHunk {
   readonly first: readonly [number, number]
   readonly second: readonly [number, number]
 }
@@ -14,7 +14,7 @@ export function changesBetween(
   a: readonly string[],
   b: readonly string[],
   editsMax = 1_500,
-): Change[] {
+): DiffHunk[] {
   let head = 0
   while (head < a.length && head < b.length && a[head] === b[head]) head++
   let tail = 0
@@ -74,8 +74,8 @@ function slide(lines: readonly string[], changed: boolean[], other: readonly boo
   }
 }
 
-function runsOf(removed: readonly boolean[], added: readonly boolean[]): Change[] {
-  const changes: Change[] = []
+function runsOf(removed: readonly boolean[], added: readonly boolean[]): DiffHunk[] {
+  const changes: DiffHunk[] = []
   let i = 0
   let j = 0
   while (i < removed.length || j < added.length) {
@@ -102,8 +102,8 @@ export function prefixLine(prefix: string, line: string | undefined): string {
 }
 
 /** Groups changes into hunks. Two changes share a hunk if their context lines touch or overlap. */
-function hunks(changes: readonly Change[], contextLines: number): Change[][] {
-  const all: Change[][] = []
+function hunks(changes: readonly DiffHunk[], contextLines: number): DiffHunk[][] {
+  const all: DiffHunk[][] = []
   for (const change of changes) {
     const last = all.at(-1)?.at(-1)
     if (last && change.first[0] - last.first[1] <= contextLines * 2) all.at(-1)?.push(change)
@@ -119,7 +119,7 @@ function hunks(changes: readonly Change[], contextLines: number): Change[][] {
 export function formatUnifiedDiff(
   a: FileLines,
   b: FileLines,
-  changes: readonly Change[],
+  changes: readonly DiffHunk[],
   contextLines: number,
 ): string {
   const formatHunkRange = (from: number, count: number) => {
@@ -128,7 +128,7 @@ export function formatUnifiedDiff(
   }
   return hunks(changes, contextLines)
     .map((hunk) => {
-      const [first, last] = [hunk[0] as Change, hunk.at(-1) as Change]
+      const [first, last] = [hunk[0] as DiffHunk, hunk.at(-1) as DiffHunk]
       const before = Math.min(contextLines, first.first[0])
       const after = Math.min(contextLines, a.length - last.first[1])
       const [from, to] = [first.first[0] - before, last.first[1] + after]

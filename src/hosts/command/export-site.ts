@@ -18,7 +18,7 @@ const checksumsFile = '.kubarium-export'
  */
 const writeOrder = (name: string) => ['.html', 'offline.js'].findIndex((end) => name.endsWith(end))
 
-export type Site = ReadonlyMap<string, Buffer>
+export type SiteFiles = ReadonlyMap<string, Buffer>
 
 const checksumLine = (name: string, content: Buffer) =>
   `${createHash('sha256').update(content).digest('hex')}  ${name}`
@@ -70,7 +70,7 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
  * Writes the built page, or `site`, to `directory` and returns the number of files. Throws without
  * writing anything if that would overwrite a file that the user created or edited.
  */
-export function exportSite(dist: string, directory: string, site: Site = readSite(dist)): number {
+export function exportSite(dist: string, directory: string, site: SiteFiles = readSite(dist)): number {
   if (isWithin(directory, dist)) {
     throw new CommandError(`cannot export to ${directory}: the next build or update erases it`)
   }
@@ -104,7 +104,7 @@ function isWithin(directory: string, parent: string): boolean {
   return realPath(directory).startsWith(realPath(parent))
 }
 
-function readSite(dist: string): Site {
+function readSite(dist: string): SiteFiles {
   const names = fs
     .readdirSync(dist, { recursive: true, encoding: 'utf8' })
     .filter((name) => fs.statSync(path.join(dist, name)).isFile())
@@ -118,7 +118,7 @@ function readChecksums(directory: string): readonly string[] {
   return fs.existsSync(file) ? (fs.readFileSync(file, 'utf8').match(/.+/g) ?? []) : []
 }
 
-function findConflicts(site: Site, directory: string): string[] {
+function findConflicts(site: SiteFiles, directory: string): string[] {
   const exported = readChecksums(directory)
   const isReplaceable = (name: string, content: Buffer) => {
     const file = path.join(directory, name)
@@ -130,7 +130,7 @@ function findConflicts(site: Site, directory: string): string[] {
   return [...site].filter(([name, content]) => !isReplaceable(name, content)).map(([name]) => name)
 }
 
-function writeSite(site: Site, directory: string): void {
+function writeSite(site: SiteFiles, directory: string): void {
   for (const [name, content] of site) {
     const file = path.join(directory, name)
     fs.mkdirSync(path.dirname(file), { recursive: true })

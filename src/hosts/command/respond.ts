@@ -3,7 +3,7 @@
 import type { ServerResponse } from 'node:http'
 import { endpointKindOf } from '#engine/api/machinery/discovery'
 import {
-  type Format,
+  type MediaFormat,
   mediaTypes,
   type NegotiatedFormat,
   negotiate,
@@ -97,7 +97,7 @@ function sendOpenApi(
 }
 
 interface EncodedBody {
-  readonly format: Format
+  readonly format: MediaFormat
   readonly content: string | Uint8Array
 }
 

@@ -5,7 +5,7 @@ import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { textForStudents } from '#teaching/lessons/format/without-solutions'
 import { scormMetaName } from '#teaching/lessons/packaged-lesson'
 import { CommandError } from './command-line'
-import type { Site } from './export-site'
+import type { SiteFiles } from './export-site'
 import { formatProblem, printable, readLesson } from './lesson-files'
 import { escapeMarkup, withMeta } from './page-with-meta'
 
@@ -22,7 +22,7 @@ interface Options {
 
 /** Returns the zip of a lesson's file or id. The same input gives the same bytes. */
 export async function scormPackage(
-  site: Site,
+  site: SiteFiles,
   name: string,
   { cwd, hidesSolutions, hidesReview, passMark }: Options,
 ): Promise<readonly [fileName: string, zip: Buffer]> {
@@ -57,7 +57,7 @@ export async function scormPackage(
 
 type Item = Pick<Options, 'passMark'> & { readonly stem: string; readonly title: string }
 
-function manifestOf(site: Site, { stem, title, passMark }: Item): string {
+function manifestOf(site: SiteFiles, { stem, title, passMark }: Item): string {
   const masteryScore = passMark ? `<adlcp:masteryscore>${passMark}</adlcp:masteryscore>` : ''
   const xmlTitle = escapeMarkup(printable(title).slice(0, titleLengthMax))
   return `<?xml version="1.0" encoding="UTF-8"?>

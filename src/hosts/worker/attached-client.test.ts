@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { wrongTokenCloseCode } from '#engine/lab/host/attachment'
-import { connectAttached, type Socket } from './attached-client'
+import { connectAttached, type SocketLike } from './attached-client'
 
 let sockets: FakeSocket[] = []
 
-class FakeSocket implements Socket {
+class FakeSocket implements SocketLike {
   readonly sent: string[] = []
   readonly #listeners = new Map<string, (event: never) => void>()
 

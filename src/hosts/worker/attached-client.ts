@@ -10,7 +10,7 @@ import { EngineLink, transportOver } from './link'
 import type { FromEngine } from './protocol'
 
 /** The part of the browser's `WebSocket`, and of the package `ws`, that the client uses. */
-export interface Socket {
+export interface SocketLike {
   send(data: string): void
   close(): void
   addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void
@@ -18,7 +18,7 @@ export interface Socket {
   addEventListener(type: 'error', listener: () => void): void
 }
 
-export type SocketClass = new (url: string, subprotocols: string[]) => Socket
+export type SocketClass = new (url: string, subprotocols: string[]) => SocketLike
 
 /** `wrongToken` and `closed` are final. Each run of `kubarium attach` has a new token. */
 export type SocketState = 'open' | 'reconnecting' | 'wrongToken' | 'closed'
@@ -84,7 +84,7 @@ interface LinkCallbacks {
 }
 
 /** Returns a link that lives as long as one socket, and may be used after `onGreeting`. */
-function openLink(socket: Socket, { onGreeting, onClose }: LinkCallbacks): EngineLink {
+function openLink(socket: SocketLike, { onGreeting, onClose }: LinkCallbacks): EngineLink {
   let isClosed = false
   const link = new EngineLink({
     post: (message) => {
@@ -112,7 +112,7 @@ function openLink(socket: Socket, { onGreeting, onClose }: LinkCallbacks): Engin
 
 class ReconnectingClient implements AttachedClient {
   readonly attachment: Attachment
-  readonly #open: () => Socket
+  readonly #open: () => SocketLike
   readonly #listeners = new Set<() => void>()
   /** The latest link that received a greeting. Once closed, it fails every request. */
   #link: EngineLink
@@ -128,7 +128,7 @@ class ReconnectingClient implements AttachedClient {
     connect: (request, onFrame) => this.#link.connect(request, onFrame),
   }
 
-  constructor(open: () => Socket, link: EngineLink, attachment: Attachment) {
+  constructor(open: () => SocketLike, link: EngineLink, attachment: Attachment) {
     this.#open = open
     this.#link = link
     this.attachment = attachment

@@ -7,7 +7,7 @@ import type { ApiRequest } from '#engine/client/request'
 import { ownUserAgent } from '#engine/client/request'
 import { topologyOf } from '#engine/cluster/create-stories'
 import { BeatQueue, changedPodsMax } from '#engine/explain/beats/beat-queue'
-import { type PacedAction, UserActions } from '#engine/explain/beats/user-actions'
+import { type PacedAction, ActionWatcher } from '#engine/explain/beats/user-actions'
 import type { LabCommand } from '#engine/lab/commands/commands'
 import type { Beat } from '#engine/lab/explanations/auto'
 import { newsKeyOf } from '#engine/lab/explanations/result'
@@ -416,7 +416,7 @@ it.each(sampleOf(skipSeeds, 2))(
 
 /** Collects the steps that deserve a beat, whatever the clock does, each with its action. */
 function recordDecisions({ cluster }: Engine): ReadonlyMap<number, PacedAction> {
-  const actions = new UserActions()
+  const actions = new ActionWatcher()
   const queue = new BeatQueue({ actions, topology: topologyOf(cluster.spec), votersOf: () => [] })
   const decisions = new Map<number, PacedAction>()
   cluster.sim.causes.subscribe((step) => {

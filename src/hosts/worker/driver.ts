@@ -18,7 +18,7 @@ import type { EngineOptions } from './engine-options'
 import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
-import type { Goal, PacedSimulation, Speed } from './pacer'
+import type { ClockGoal, PacedSimulation, Speed } from './pacer'
 import { Rest } from './rest'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
 import { stoppedResponse } from './stopped-response'
@@ -249,7 +249,7 @@ export class Driver {
    * Runs the clock as fast as possible for `duration`, or until a condition holds. Resolves to false if
    * the condition never held, or if the run was abandoned.
    */
-  runFor(duration: Micros, until?: Pick<Goal, 'reached' | 'every'>): Promise<boolean> {
+  runFor(duration: Micros, until?: Pick<ClockGoal, 'reached' | 'every'>): Promise<boolean> {
     if (this.#isStopped) return Promise.resolve(false)
     return new Promise((done) => {
       this.#clock.pacer.runTo({ deadline: this.cluster.sim.now + duration, ...until, done })

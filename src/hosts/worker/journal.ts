@@ -1,6 +1,6 @@
 import type { Cluster } from '#engine/cluster/cluster'
 import type { Pending } from '#engine/lab/runs/outcome'
-import { type Input, isSpeed, type UntimedInput } from '#engine/lab/runs/run'
+import { type RunInput, isSpeed, type UntimedInput } from '#engine/lab/runs/run'
 import type { Future } from '#engine/sim/task'
 import type { Connections } from './connections'
 import { drawnValuesIn } from './restore/drawn-values'
@@ -9,14 +9,14 @@ import { drawnValuesIn } from './restore/drawn-values'
 export class Journal {
   readonly #cluster: Cluster
   readonly #connections: Connections
-  readonly #inputs: Input[] = []
+  readonly #inputs: RunInput[] = []
 
   constructor(cluster: Cluster, connections: Connections) {
     this.#cluster = cluster
     this.#connections = connections
   }
 
-  get inputs(): readonly Input[] {
+  get inputs(): readonly RunInput[] {
     return this.#inputs
   }
 
@@ -24,7 +24,7 @@ export class Journal {
    * Appends an input to the journal just before it is performed. A replayed input keeps its
    * recorded time and `pending` counts.
    */
-  record(input: UntimedInput | Input): void {
+  record(input: UntimedInput | RunInput): void {
     const { now } = this.#cluster.sim
     if ('at' in input) this.#inputs.push(input)
     else if (isSpeed(input)) this.#inputs.push({ at: now, ...input })

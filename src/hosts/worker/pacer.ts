@@ -14,7 +14,7 @@ export interface PacedSimulation {
  * A request to advance virtual time as fast as possible, regardless of the chosen speed, until a
  * deadline or until a condition holds.
  */
-export interface Goal {
+export interface ClockGoal {
   readonly deadline: Micros
   /**
    * Returns true to stop advancing virtual time before `deadline`. It is called at fixed intervals
@@ -82,7 +82,7 @@ export class Pacer {
   #speed: Speed = 0
   #anchorWallMs = 0
   #anchorTime: Micros = 0
-  #goal: Goal | undefined
+  #goal: ClockGoal | undefined
   #hasWaited = false
   #measuredFrom = { wallMs: 0, time: 0 }
   /** The virtual time of the next call to `Goal.reached`. */
@@ -111,7 +111,7 @@ export class Pacer {
     return this.#goal !== undefined
   }
 
-  runTo(goal: Goal): void {
+  runTo(goal: ClockGoal): void {
     this.#goal?.done(false)
     this.#goal = goal
     this.#scheduleCheck(goal)
@@ -183,7 +183,7 @@ export class Pacer {
     return 0
   }
 
-  #runTowardGoal(goal: Goal, sliceEndMs: number): void {
+  #runTowardGoal(goal: ClockGoal, sliceEndMs: number): void {
     do {
       if (!this.#run(this.#nextCheck, sliceEndMs)) return
       if (goal.reached?.()) {
@@ -199,7 +199,7 @@ export class Pacer {
   }
 
   /** Runs the simulation one event at a time, and checks `goal.reached` after each event. */
-  #stepTowardGoal(goal: Goal, sliceEndMs: number): void {
+  #stepTowardGoal(goal: ClockGoal, sliceEndMs: number): void {
     do {
       for (let n = 0; n < chunkEvents; n++) {
         if (this.#sim.isWaiting) return
@@ -218,12 +218,12 @@ export class Pacer {
     } while (this.#wallMs() < sliceEndMs)
   }
 
-  #scheduleCheck({ deadline, every }: Goal): void {
+  #scheduleCheck({ deadline, every }: ClockGoal): void {
     this.#nextCheck =
       typeof every === 'number' ? Math.min(deadline, this.#sim.now + every) : deadline
   }
 
-  #finish(goal: Goal, inTime: boolean): void {
+  #finish(goal: ClockGoal, inTime: boolean): void {
     this.#goal = undefined
     this.#anchor()
     goal.done(inTime)

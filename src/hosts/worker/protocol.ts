@@ -6,7 +6,7 @@ import type { LinkMessage } from '#engine/lab/inspections/inspection'
 import type { RecordedRun, RunHistory } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import type { LabState, MachineState } from '#engine/lab/state'
-import type { Outage } from '#page-loader/outage'
+import type { DownloadOutage } from '#page-loader/outage'
 import type { Trial, TrialReply } from '#teaching/what-if/trial'
 import type { LabCall } from './lab-calls'
 
@@ -91,6 +91,6 @@ export type FromEngine =
   | { readonly type: 'captions'; readonly change: CaptionChange }
   | { readonly type: 'changed'; readonly change: StateChange }
   /** The engine waits for a part of its code. Undefined when that has arrived. */
-  | { readonly type: 'outage'; readonly outage: Outage | undefined }
+  | { readonly type: 'outage'; readonly outage: DownloadOutage | undefined }
   | { readonly type: 'tried'; readonly reply: TrialReply }
   | { readonly type: 'failed'; readonly message: string; readonly run?: RecordedRun }

@@ -6,7 +6,7 @@ import { filesIn } from '#engine/lab/runs/run-contents'
 import { parseRun, type RunFile, serializeRun } from '#engine/lab/runs/run-file'
 import { defaultSpec, withoutAddOns } from '#engine/lab/spec/spec'
 import { carryOver } from '#teaching/workshops/play/carry-over'
-import { User } from '../../testing/stored/user'
+import { SimulatedUser } from '../../testing/stored/user'
 import { Engine } from './engine'
 
 const spec = { ...defaultSpec, ...withoutAddOns, masters: 1, workers: 0 }
@@ -57,7 +57,7 @@ const unread = {
 const stillUnread = ['listed', 'renamed', 'nested/a']
 
 const engine = await boot()
-const user = new User(engine)
+const user = new SimulatedUser(engine)
 await user.command(write('cat', 'earlier'), write('open', 'open earlier'), write('open'))
 for (const [path, line] of Object.entries({ ...read, ...unread }))
   await user.command(write(path), type(line))
@@ -74,7 +74,7 @@ it('keeps the texts that a command has read or that are shared, and the trace', 
   )
   const replay = await boot(file)
   expect((await replay.run()).traceHash).toBe(file.traceHash)
-  expect(await new User(replay).output('cat cat')).toContain('<cat>')
+  expect(await new SimulatedUser(replay).output('cat cat')).toContain('<cat>')
 })
 
 it('finds the unread texts of a run that an earlier version stored', async () => {
@@ -90,13 +90,13 @@ it('keeps texts unread when it skips the history, or carries files to another cl
   expect(typed).not.toContain(Buffer.from(write('moved').text).toString('base64'))
   expect(await carryOver(engine, next)).toEqual([])
   expect(JSON.stringify(await share(next))).not.toMatch(/<(listed|moved|nested\/a|open)>/)
-  const output = await new User(next).output(`cat ${stillUnread.join(' ')}; stat -c%a nested/a`)
+  const output = await new SimulatedUser(next).output(`cat ${stillUnread.join(' ')}; stat -c%a nested/a`)
   expect(output).toMatch(/<listed>.*<moved>.*<nested\/a>\n600/s)
 })
 
 it("keeps the files of a Start, a workshop, a command and a check, but not Apply's later text", async () => {
   const lesson = await boot()
-  const student = new User(lesson)
+  const student = new SimulatedUser(lesson)
   const goals = ["file('checked') == 'done'"]
   await student.command(
     write('start'),

@@ -1,7 +1,7 @@
 // What an addition gets and returns. It reads objects and returns edits, and never sees text.
 import type { KubeObject } from '#engine/api/object'
 
-export type FieldPath = readonly (string | number)[]
+export type PlanPath = readonly (string | number)[]
 
 /** What the additions know of the user's app. No object has been validated or defaulted. */
 export interface App {
@@ -19,21 +19,21 @@ export interface App {
 
 export interface FieldEdit {
   /** May end with the length of a list, to add an item. Missing maps on the way are added. */
-  readonly path: FieldPath
+  readonly path: PlanPath
   /** Undefined removes the field. */
   readonly value: unknown
 }
 
 /** A field. `object` is an index into the file's objects, followed by the plan's new ones. */
-export interface Place {
+export interface FieldPlace {
   readonly object: number
-  readonly path: FieldPath
+  readonly path: PlanPath
 }
 
 /** A value that the user may want to change. */
 export interface Blank {
   /** Scalars with one value, which have to agree. */
-  readonly places: readonly Place[]
+  readonly places: readonly FieldPlace[]
   /** Whether it is a placeholder for what only the user knows, such as the name of an image. */
   readonly isUnknown?: boolean
 }
@@ -41,13 +41,13 @@ export interface Blank {
 /** What an addition writes. */
 export interface Plan {
   /** Edits of the file's objects, in order. */
-  readonly fields: readonly (FieldEdit & Place)[]
+  readonly fields: readonly (FieldEdit & FieldPlace)[]
   /** New objects, with their fields in the order in which they are written. */
   readonly objects: readonly KubeObject[]
   /** The index of the object that the new ones follow. Undefined for the end of the file, and -1 for its start. */
   readonly after?: number | undefined
   /** A few words on why a block is there. */
-  readonly notes: readonly (Place & { readonly text: string })[]
+  readonly notes: readonly (FieldPlace & { readonly text: string })[]
   /** In the order in which Tab visits them. The unknown ones come first. */
   readonly blanks: readonly Blank[]
   /** What was added, for the notice: `a disk to db`. */

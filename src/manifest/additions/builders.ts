@@ -1,8 +1,8 @@
 // The objects that more than one of the additions, the skeletons and What if?'s fixes write.
-import { blank, type Editable, noted, type Text } from './draft'
+import { blank, type Editable, noted, type EditableText } from './draft'
 
 export interface Metadata {
-  readonly name: Text
+  readonly name: EditableText
   readonly namespace?: string | undefined
 }
 
@@ -45,7 +45,7 @@ export function cronJob(metadata: Metadata, podSpec: object) {
   return object('batch/v1', 'CronJob', metadata, { spec })
 }
 
-export const namespace = (name: Text) => object('v1', 'Namespace', { name })
+export const namespace = (name: EditableText) => object('v1', 'Namespace', { name })
 
 export const service = (metadata: Metadata, spec: object) =>
   object('v1', 'Service', metadata, { spec })
@@ -58,7 +58,7 @@ export const secret = (metadata: Metadata) =>
     stringData: { password: noted('Replace this with your own password', blank('change-me')) },
   })
 
-export const passwordVariable = (name: Text, secretName: Text) =>
+export const passwordVariable = (name: EditableText, secretName: EditableText) =>
   noted('Takes the password from the Secret', {
     name,
     valueFrom: { secretKeyRef: { name: secretName, key: 'password' } },
@@ -80,14 +80,14 @@ export const budget = (metadata: Metadata, selector: object | undefined) =>
 
 export const portCheck = (port: Count | undefined) => ({ tcpSocket: { port } })
 
-export interface Route {
+export interface IngressRoute {
   readonly className: string
   readonly host: string
-  readonly service: Text
+  readonly service: EditableText
   readonly port: Count
 }
 
-export function ingress(metadata: Metadata, { className, host, service: name, port }: Route) {
+export function ingress(metadata: Metadata, { className, host, service: name, port }: IngressRoute) {
   const backend = noted('The Service that gets the requests', {
     service: { name, port: { number: port } },
   })

@@ -1,7 +1,7 @@
 // A plan as an addition writes it: its blanks and notes stand among its values, so it spells no path to them.
 import type { KubeObject } from '#engine/api/object'
 import { isPlainObject } from '#engine/std/plain-object'
-import type { Blank, FieldEdit, FieldPath, Offer, Place, Plan } from './addition'
+import type { Blank, FieldEdit, PlanPath, Offer, FieldPlace, Plan } from './addition'
 
 /** A value that the user may change. All places that hold the same instance change together. */
 export class Editable<T extends string | number = string> {
@@ -24,7 +24,7 @@ class Noted {
   }
 }
 
-export type Text = string | Editable
+export type EditableText = string | Editable
 
 export const blank = <T extends string | number>(value: T) => new Editable(value, false)
 /** A placeholder for what only the user knows. */
@@ -33,7 +33,7 @@ export const unknown = <T extends string | number>(value: T) => new Editable(val
 export const noted = (text: string, value: unknown): object => new Noted(text, value)
 
 /** Its values may hold blanks and notes. Undefined fields of a map are left out. */
-export interface Draft extends Pick<Plan, 'after' | 'summary'> {
+export interface DraftObject extends Pick<Plan, 'after' | 'summary'> {
   readonly fields?: Plan['fields']
   readonly objects?: readonly object[]
   /** Whether the blanks of `fields` come before those of `objects`, and so are in view first. */
@@ -42,16 +42,16 @@ export interface Draft extends Pick<Plan, 'after' | 'summary'> {
 }
 
 /** An entry of the menu, before it has a plan. */
-export interface Entry extends Omit<Offer, 'plan' | 'kindNames' | 'disabled'> {
+export interface AdditionEntry extends Omit<Offer, 'plan' | 'kindNames' | 'disabled'> {
   readonly kinds?: readonly string[]
   readonly disabled?: string | false | undefined
   /** Called only if the entry isn't disabled. */
-  draft(): Draft
+  draft(): DraftObject
 }
 
-type Visitor = (mark: Editable | Noted, path: FieldPath) => void
+type Visitor = (mark: Editable | Noted, path: PlanPath) => void
 
-function unmark(value: unknown, path: FieldPath, visit: Visitor): unknown {
+function unmark(value: unknown, path: PlanPath, visit: Visitor): unknown {
   if (value instanceof Editable || value instanceof Noted) {
     visit(value, path)
     return unmark(value.value, path, visit)
@@ -66,11 +66,11 @@ function unmark(value: unknown, path: FieldPath, visit: Visitor): unknown {
 export const plain = <T>(value: unknown): T => unmark(value, [], () => {}) as T
 
 /** `fileLength` is the number of objects that the file has. */
-export function planOf(draft: Draft, fileLength: number): Plan {
+export function planOf(draft: DraftObject, fileLength: number): Plan {
   const { after, summary, warnings = [] } = draft
   const notes: Plan['notes'][number][] = []
-  const places = new Map<Editable, Place[]>()
-  const read = (value: unknown, { object, path: start }: Place) =>
+  const places = new Map<Editable, FieldPlace[]>()
+  const read = (value: unknown, { object, path: start }: FieldPlace) =>
     unmark(value, start, (mark, path) => {
       if (mark instanceof Noted) notes.push({ object, path, text: mark.text })
       else places.set(mark, [...(places.get(mark) ?? []), { object, path }])
@@ -91,7 +91,7 @@ export function planOf(draft: Draft, fileLength: number): Plan {
 
 /** Returns the edits that add items to the list at `path`, which may be missing. */
 export function append(
-  path: FieldPath,
+  path: PlanPath,
   list: readonly unknown[] | undefined,
   ...items: readonly unknown[]
 ): readonly FieldEdit[] {

@@ -1,6 +1,6 @@
 // The containers that additions write. The facts about their images are in `lab/calls/products.ts`.
 import { type ProductFacts, productNamed } from '#engine/lab/calls/products'
-import { blank, noted, type Text } from './draft'
+import { blank, noted, type EditableText } from './draft'
 
 /** Returns the name of the database that a web app needs, such as `MySQL`. */
 export const neededLabel = ({ needs }: ProductFacts) => productNamed(needs?.database ?? '').label
@@ -15,7 +15,7 @@ export const listening = (containerPort: unknown, note = 'The port on which it l
 
 export const nginx = () => ({ name: 'nginx', image: imageOf('nginx'), ports: listening(80) })
 
-export const shell = (name: Text, script: string) => ({
+export const shell = (name: EditableText, script: string) => ({
   name,
   image: imageOf('busybox'),
   command: noted('What the container runs', ['sh', '-c', blank(script)]),

@@ -1,15 +1,15 @@
 // Finds the class of a new Ingress, and the pods that serve an Ingress.
 import type { Ingress } from '#engine/api/generated/networking-v1'
 import { INGRESS_NAMESPACE } from '#engine/lab/spec/system-namespaces'
-import type { Peer } from './policies'
-import type { Survey } from './survey'
+import type { PolicyPeer } from './policies'
+import type { AppIndex } from './survey'
 import { workloadOf } from './workload'
 
 const defaultAnnotation = 'ingressclass.kubernetes.io/is-default-class'
 const productLabel = 'app.kubernetes.io/name'
 
 /** If the cluster has no class, it is that of the controller that the page offers to install. */
-export function defaultIngressClass(survey: Survey): string {
+export function defaultIngressClass(survey: AppIndex): string {
   const classes = survey.all('IngressClass')
   const usual = classes.find(({ metadata }) => metadata.annotations?.[defaultAnnotation] === 'true')
   return (usual ?? classes[0])?.metadata.name ?? 'nginx'
@@ -19,7 +19,7 @@ export function defaultIngressClass(survey: Survey): string {
  * Returns the pods that have the same product label as the Ingress's class, as the charts of the common
  * controllers write it. Undefined if there are none, such as for a cloud's own load balancer.
  */
-export function ingressControllerOf(survey: Survey, { spec }: Ingress): Peer | undefined {
+export function ingressControllerOf(survey: AppIndex, { spec }: Ingress): PolicyPeer | undefined {
   const name = 'the ingress controller'
   const className = spec?.ingressClassName ?? defaultIngressClass(survey)
   const ingressClass = survey.find('IngressClass', className)

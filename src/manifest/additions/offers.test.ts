@@ -3,11 +3,11 @@ import type { KubeObject } from '#engine/api/object'
 import { childAt, withField } from '#engine/std/plain-object'
 import { appAfter, empty, offerOf } from '../../testing/additions/steps'
 import { applyPlan } from '../trial/edit-plan'
-import type { App, Place, Plan } from './addition'
+import type { App, FieldPlace, Plan } from './addition'
 import { offersFor } from './offers'
 import { skeletons } from './skeletons'
 
-const valueAt = (objects: readonly KubeObject[], { object, path }: Place): unknown =>
+const valueAt = (objects: readonly KubeObject[], { object, path }: FieldPlace): unknown =>
   path.reduce<unknown>(childAt, objects[object])
 
 function fieldOf({ file }: App, target: string, path: string): unknown {
@@ -255,7 +255,7 @@ describe('blanks', () => {
 
   it('begin with what only the user knows', () => {
     const plan = offerOf(empty, 'own-image').plan()
-    const values = plan.blanks.map(({ places }) => valueAt(plan.objects, places[0] as Place))
+    const values = plan.blanks.map(({ places }) => valueAt(plan.objects, places[0] as FieldPlace))
     expect(values).toEqual(['you/your-image:1.0', 8080, 'my-app', 1])
     expect(plan.blanks.map(({ isUnknown }) => isUnknown)).toEqual([
       true,

@@ -5,7 +5,7 @@ import { typeOf } from '#engine/explain/references/object-type'
 import { WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
 import { assert } from '#engine/std/assert'
 import type { App, Offer } from './addition'
-import { type Entry, planOf } from './draft'
+import { type AdditionEntry, planOf } from './draft'
 import { databases } from './file/database'
 import { oneOffJob, scheduledJob } from './file/job'
 import { newNamespace } from './file/namespace'
@@ -15,7 +15,7 @@ import { namesOfKind } from './kind-names'
 import { quota } from './namespace/quota'
 import { ingressPath } from './service/ingress'
 import { serviceTypes } from './service/service-type'
-import { Survey } from './survey'
+import { AppIndex } from './survey'
 import { workloadOf } from './workload'
 import { address, hostNameHint } from './workload/address'
 import { autoscaler } from './workload/autoscaler'
@@ -64,7 +64,7 @@ const toWorkload = [
 ]
 const toService = [serviceTypes, ingressPath]
 
-function entriesFor(survey: Survey, target: number | undefined): readonly Entry[] {
+function entriesFor(survey: AppIndex, target: number | undefined): readonly AdditionEntry[] {
   if (target === undefined) return toFile.flatMap((addition) => addition(survey))
   const workload = survey.workloads.find(({ index }) => index === target)
   if (workload) return toWorkload.flatMap((addition) => addition(survey, workload))
@@ -80,7 +80,7 @@ export const hasOffers = (object: KubeObject): boolean =>
   ['Service', 'Namespace'].includes(typeOf(object)) || workloadOf(object) !== undefined
 
 /** By app, so that a menu reads the file once and not once for each object. */
-const surveyCache = new WeakMap<App, Survey>()
+const surveyCache = new WeakMap<App, AppIndex>()
 
 /** Whether the file has an object again further down, where it replaces this one at Apply. */
 function isReplaced({ file }: App, index: number): boolean {
@@ -95,7 +95,7 @@ function isReplaced({ file }: App, index: number): boolean {
 export function offersFor(app: App, target?: number): readonly Offer[] {
   const replaced =
     target !== undefined && isReplaced(app, target) && 'A later object has the same name'
-  const survey = surveyCache.get(app) ?? new Survey(app)
+  const survey = surveyCache.get(app) ?? new AppIndex(app)
   surveyCache.set(app, survey)
   return entriesFor(survey, target).map(({ draft, kinds = [], disabled, ...entry }) => ({
     ...entry,

@@ -4,17 +4,17 @@ import type { NetworkPolicy, NetworkPolicyPeer } from '#engine/api/generated/net
 import { type Direction, evaluatePolicies, policyOf } from '#engine/api/networking/network-policies'
 import { targetPortOf } from '#engine/api/networking/target-port'
 import { keyOf } from '#engine/api/object'
-import type { Survey } from './survey'
-import type { Workload } from './workload'
+import type { AppIndex } from './survey'
+import type { FileWorkload } from './workload'
 
 /** The pods at one end of a call. `spec` resolves the names of their ports. */
-export type Peer = Pick<Workload, 'name' | 'namespace' | 'labels' | 'selector'> &
-  Partial<Pick<Workload, 'spec'>>
+export type PolicyPeer = Pick<FileWorkload, 'name' | 'namespace' | 'labels' | 'selector'> &
+  Partial<Pick<FileWorkload, 'spec'>>
 
-export interface Connection {
+export interface PlannedConnection {
   /** Undefined for callers whose pods are unknown, such as visitors from outside the cluster. */
-  readonly from: Peer | undefined
-  readonly to: Peer
+  readonly from: PolicyPeer | undefined
+  readonly to: PolicyPeer
   /** The port of the pods, and not that of their Service. */
   readonly port: number
   readonly protocol: string
@@ -23,22 +23,22 @@ export interface Connection {
 const namespaceLabel = 'kubernetes.io/metadata.name'
 
 /** Returns an item of `from` or `to`, for a policy in the namespace `home`. */
-export function peerItem({ namespace, selector }: Peer, home: string): NetworkPolicyPeer {
+export function peerItem({ namespace, selector }: PolicyPeer, home: string): NetworkPolicyPeer {
   const podSelector = Object.keys(selector).length > 0 ? { matchLabels: selector } : undefined
   if (namespace === home) return { podSelector: podSelector ?? {} }
   const namespaceSelector = { matchLabels: { [namespaceLabel]: namespace } }
   return { namespaceSelector, ...(podSelector && { podSelector }) }
 }
 
-const portOfPods = ({ spec }: Peer, port: ServicePort): number | undefined =>
+const portOfPods = ({ spec }: PolicyPeer, port: ServicePort): number | undefined =>
   targetPortOf({ spec: spec ?? { containers: [] } } as Pod, port)
 
 /** Returns where calls to a Service's port arrive, or without a port those to any of its ports. */
 export function connectionsThrough(
-  survey: Survey,
+  survey: AppIndex,
   service: Service,
-  { from, port: called }: { readonly from: Peer | undefined; readonly port?: number | undefined },
-): readonly Connection[] {
+  { from, port: called }: { readonly from: PolicyPeer | undefined; readonly port?: number | undefined },
+): readonly PlannedConnection[] {
   const { ports = [], clusterIP } = service.spec ?? {}
   // A headless Service doesn't translate ports.
   const used: readonly ServicePort[] =
@@ -54,7 +54,7 @@ export function connectionsThrough(
 }
 
 /** Returns the policies that isolate one end of a connection, and whether one of them allows it. */
-export function evaluate(survey: Survey, connection: Connection, direction: Direction) {
+export function evaluate(survey: AppIndex, connection: PlannedConnection, direction: Direction) {
   const { from, to, port, protocol } = connection
   const [subject, other] = direction === 'ingress' ? [to, from] : [from, to]
   if (!subject) return { policies: [], isAllowed: true }

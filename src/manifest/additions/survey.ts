@@ -11,7 +11,7 @@ import { groupBy } from '#engine/std/group-by'
 import type { App } from './addition'
 import type { Metadata } from './builders'
 import { blank, firstFree } from './draft'
-import { type Workload, workloadOf } from './workload'
+import { type FileWorkload, workloadOf } from './workload'
 
 /** Leaves room for a number, and for what a CronJob or a StatefulSet appends. */
 const nameLengthMax = 48
@@ -22,14 +22,14 @@ interface ServiceCall {
   readonly port: number | undefined
 }
 
-export class Survey {
+export class AppIndex {
   readonly app: App
   /** The workloads of the open files that have a container. */
-  readonly workloads: readonly Workload[]
+  readonly workloads: readonly FileWorkload[]
   readonly #byType: ReadonlyMap<string, readonly KubeObject[]>
   readonly #byId = new Map<string, KubeObject>()
   /** Each workload's calls. Finding them reads all its configuration. */
-  readonly #callsCache = new Map<Workload, readonly ServiceCall[]>()
+  readonly #callsCache = new Map<FileWorkload, readonly ServiceCall[]>()
 
   constructor(app: App) {
     this.app = app
@@ -76,11 +76,11 @@ export class Survey {
     return { name, namespace: namespace === this.app.defaultNamespace ? undefined : namespace }
   }
 
-  servicesOf({ namespace, labels }: Workload): readonly Service[] {
+  servicesOf({ namespace, labels }: FileWorkload): readonly Service[] {
     return this.all<Service>('Service').filter((one) => serviceSelects(one, { namespace, labels }))
   }
 
-  workloadsOf(service: Service): readonly Workload[] {
+  workloadsOf(service: Service): readonly FileWorkload[] {
     return this.workloads.filter((workload) => serviceSelects(service, workload))
   }
 
@@ -94,7 +94,7 @@ export class Survey {
     )
   }
 
-  callerOf({ namespace, metadata, spec, main }: Workload, container = main): Caller {
+  callerOf({ namespace, metadata, spec, main }: FileWorkload, container = main): Caller {
     return {
       namespace,
       metadata,
@@ -106,18 +106,18 @@ export class Survey {
   }
 
   /** Whether the caller's configuration names a Service of the callee. */
-  calls(caller: Workload, callee: Workload): boolean {
+  calls(caller: FileWorkload, callee: FileWorkload): boolean {
     return (
       caller !== callee &&
       this.callsOf(caller).some(({ service }) => serviceSelects(service, callee))
     )
   }
 
-  callersOf(workload: Workload): readonly Workload[] {
+  callersOf(workload: FileWorkload): readonly FileWorkload[] {
     return this.workloads.filter((other) => this.calls(other, workload))
   }
 
-  callsOf(workload: Workload): readonly ServiceCall[] {
+  callsOf(workload: FileWorkload): readonly ServiceCall[] {
     const cached = this.#callsCache.get(workload)
     if (cached) return cached
     const calls = containersOf(workload.spec)

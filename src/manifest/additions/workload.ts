@@ -10,10 +10,10 @@ import { isWithin } from '#engine/lab/calls/data-directory'
 import { onlySleeps } from '#engine/lab/calls/stand-in-images'
 import { findServer, type Product } from '#engine/lab/calls/store-products'
 import { webServerOf } from '#engine/lab/calls/web-servers'
-import type { FieldPath } from './addition'
+import type { PlanPath } from './addition'
 import { firstFree } from './draft'
 
-export interface Workload {
+export interface FileWorkload {
   readonly object: KubeObject
   /** Its index in the file. Undefined if another file has it. */
   readonly index: number | undefined
@@ -26,11 +26,11 @@ export interface Workload {
   /** The labels that tell its pods from others. Empty if they have none. */
   readonly selector: Labels
   readonly spec: PodSpec
-  readonly templatePath: FieldPath
-  readonly specPath: FieldPath
+  readonly templatePath: PlanPath
+  readonly specPath: PlanPath
   /** The database, or else the first container with a port, or else the first. */
   readonly main: Container
-  readonly mainPath: FieldPath
+  readonly mainPath: PlanPath
   /** Undefined unless it is a database, a broker or a cache. */
   readonly store: Product | undefined
   /** The TCP port of `main`. Undefined if neither the manifest nor the image gives one. */
@@ -40,7 +40,7 @@ export interface Workload {
 }
 
 /** Undefined for another kind, and for a workload without a container. */
-export function workloadOf(object: KubeObject, index?: number): Workload | undefined {
+export function workloadOf(object: KubeObject, index?: number): FileWorkload | undefined {
   const { spec, path = [], metadata = {} } = templateOf(object) ?? {}
   const [first] = spec?.containers ?? []
   if (!spec || !first) return undefined
@@ -78,7 +78,7 @@ function declaredPort(container: Container): number | undefined {
 }
 
 /** Returns its pods' spec, with the volumes that a StatefulSet's claim templates become. */
-export function withClaimTemplates({ object, spec }: Workload): PodSpec {
+export function withClaimTemplates({ object, spec }: FileWorkload): PodSpec {
   const claims = ((object as StatefulSet).spec?.volumeClaimTemplates ?? []).map(({ metadata }) => {
     const name = metadata?.name ?? ''
     return { name, persistentVolumeClaim: { claimName: name } }
@@ -87,7 +87,7 @@ export function withClaimTemplates({ object, spec }: Workload): PodSpec {
 }
 
 /** Returns a name for a new volume, and a path for it that the main container has free. */
-export function freeMount(workload: Workload, name: string, path: string) {
+export function freeMount(workload: FileWorkload, name: string, path: string) {
   const { volumes = [] } = withClaimTemplates(workload)
   const paths = (workload.main.volumeMounts ?? []).map((one) => one.mountPath.replace(/\/+$/, ''))
   return {
@@ -96,5 +96,5 @@ export function freeMount(workload: Workload, name: string, path: string) {
   }
 }
 
-export const hasReplicas = ({ kind }: Workload): boolean =>
+export const hasReplicas = ({ kind }: FileWorkload): boolean =>
   /^(Deployment|StatefulSet|Replica)/.test(kind)

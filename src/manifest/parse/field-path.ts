@@ -1,13 +1,13 @@
 import type { Status } from '#engine/api/generated/meta-v1'
 import { findInvalidBase64, findInvalidQuantity, findValue } from './find-value'
 
-export type FieldPath = readonly (string | number)[]
+export type YamlPath = readonly (string | number)[]
 
 /**
  * Parses a field path: `spec.containers[0].image` → `['spec', 'containers', 0, 'image']`. A map key
  * may be in brackets too: `labels[app]`.
  */
-export function parseFieldPath(text: string): FieldPath {
+export function parseFieldPath(text: string): YamlPath {
   const path: (string | number)[] = []
   for (const match of text.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)) {
     const [, inBrackets, name] = match
@@ -20,7 +20,7 @@ export function parseFieldPath(text: string): FieldPath {
 }
 
 export interface FieldProblem {
-  readonly path: FieldPath
+  readonly path: YamlPath
   readonly message: string
   /** Undefined unless the message suggests another spelling. */
   readonly typo?: { readonly wrong: string; readonly right: string } | undefined

@@ -1,6 +1,6 @@
 import { parseQuantity } from '#engine/api/machinery/quantity'
 import { invalidBase64Offset } from '#engine/std/base64'
-import type { FieldPath } from './field-path'
+import type { YamlPath } from './field-path'
 
 /** The value to search for: its JSON type and, if the error message has it, its text. */
 interface ValueQuery {
@@ -11,9 +11,9 @@ interface ValueQuery {
 /** Resolves a path without list indexes to the full path of the first matching value. */
 export function findValue(
   from: unknown,
-  steps: FieldPath,
+  steps: YamlPath,
   query: ValueQuery,
-): FieldPath | undefined {
+): YamlPath | undefined {
   const [step, ...rest] = steps
   if (step === undefined) {
     if (matchesQuery(from, query)) return []
@@ -33,7 +33,7 @@ const QUANTITY_FIELDS = ['sizeLimit', 'divisor']
  * The path of the first invalid quantity in an object. The API server's error doesn't name the
  * field.
  */
-export function findInvalidQuantity(from: unknown): FieldPath | undefined {
+export function findInvalidQuantity(from: unknown): YamlPath | undefined {
   const isInvalid = (value: unknown) =>
     typeof value === 'string' ? !parseQuantity(value).ok : typeof value !== 'number'
   return searchEntries(from, (value, key) => {
@@ -44,7 +44,7 @@ export function findInvalidQuantity(from: unknown): FieldPath | undefined {
 }
 
 /** The path of the first value of a Secret or a ConfigMap that isn't base64. Empty if there is none. */
-export function findInvalidBase64(object: unknown): FieldPath {
+export function findInvalidBase64(object: unknown): YamlPath {
   const field = own(object, 'kind') === 'Secret' ? 'data' : 'binaryData'
   const isInvalid = (value: unknown) => invalidBase64Offset(String(value)) >= 0
   const key = searchEntries(own(object, field), (value) => (isInvalid(value) ? [] : undefined))
@@ -57,8 +57,8 @@ export function findInvalidBase64(object: unknown): FieldPath {
  */
 function searchEntries(
   from: unknown,
-  search: (value: unknown, key: string | number) => FieldPath | undefined,
-): FieldPath | undefined {
+  search: (value: unknown, key: string | number) => YamlPath | undefined,
+): YamlPath | undefined {
   if (typeof from !== 'object' || from === null) return undefined
   const isList = Array.isArray(from)
   for (const [name, value] of Object.entries(from)) {

@@ -1,15 +1,15 @@
 // Words a repair: what is wrong with its line, and what its button does.
-import type { FieldPath } from '../parse/field-path'
-import type { Change } from './edits'
-import type { Trial } from './find-repairs'
+import type { YamlPath } from '../parse/field-path'
+import type { LineChange } from './edits'
+import type { RepairAttempt } from './find-repairs'
 
-export interface Wording {
+export interface RepairWording {
   /** Names and values are between backticks. */
   readonly sentence: string
   readonly label: string
 }
 
-export const STRAIGHT_QUOTES: Wording = {
+export const STRAIGHT_QUOTES: RepairWording = {
   sentence: 'YAML reads curly quotes as part of the text. Use straight ones.',
   label: 'Straighten quotes',
 }
@@ -25,7 +25,7 @@ const LIST_ITEMS: { readonly [list: string]: string } = {
   paths: 'the path',
 }
 
-function ownerText(path: FieldPath): string {
+function ownerText(path: YamlPath): string {
   const [list, step] = [path.at(-2), path.at(-1)]
   if (step === undefined) return 'at the top level'
   if (typeof step === 'string') return `under \`${path.slice(-2).filter(isName).join('.')}\``
@@ -37,7 +37,7 @@ const isName = (step: string | number) => typeof step === 'string'
 const spaces = (count: number) => (count === 1 ? '1 space' : `${count} spaces`)
 
 /** `isCertain` is false if the line may also mean something else. */
-export function describeRepair({ edit, result }: Trial, isCertain: boolean): Wording {
+export function describeRepair({ edit, result }: RepairAttempt, isCertain: boolean): RepairWording {
   const { change, first, lines } = edit
   const onLine = result.fields.filter(({ line, path }) => line === first && path.length > 0)
   const path = onLine[0]?.path ?? []
@@ -57,7 +57,7 @@ export function describeRepair({ edit, result }: Trial, isCertain: boolean): Wor
     return { sentence, label: 'Replace tabs' }
   }
   const list = `\`${path.findLast(isName)}\``
-  const wordings: Record<Exclude<Change['type'], 'move' | 'tabs'>, readonly [string, string]> = {
+  const wordings: Record<Exclude<LineChange['type'], 'move' | 'tabs'>, readonly [string, string]> = {
     colon: [`${key} needs a colon after it.`, 'Add colon'],
     colonSpace: [`${key} needs a space after its colon.`, 'Add space'],
     dashSpace: ['The dash needs a space after it.', 'Add space'],

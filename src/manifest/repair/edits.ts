@@ -9,17 +9,17 @@ import {
   TAB_WIDTHS,
 } from '../parse/outline'
 import { straightenQuotes } from '../parse/pasted'
-import type { Fault } from './inspect'
+import type { SyntaxFault } from './inspect'
 
 /** `key` is undefined unless the change is to a key inside braces. */
-export type Change = { readonly key?: string | undefined } & (
+export type LineChange = { readonly key?: string | undefined } & (
   | { readonly type: 'move' | 'tabs'; readonly columns: number }
   | { readonly type: keyof typeof LINE_EDITS | 'quotes' | 'unquote' | 'dashes' | 'spaces' }
 )
 
 /** Replaces the lines from the index `first` on. Only `separator` adds a line. */
 export interface Edit {
-  readonly change: Change
+  readonly change: LineChange
   readonly first: number
   readonly lines: readonly string[]
 }
@@ -52,7 +52,7 @@ const LINE_EDITS = {
 }
 
 /** Returns the edits of the lines that can have caused a fault, the nearest first. */
-export function editsAround(lines: readonly string[], { type, line }: Fault): readonly Edit[] {
+export function editsAround(lines: readonly string[], { type, line }: SyntaxFault): readonly Edit[] {
   if (type === 'value') return textEdits(lines[line]!, line)
   const outline = lines.map(outlineOf)
   const edits = suspectsOf(outline, line).flatMap((first) => [
@@ -93,7 +93,7 @@ function documentEdits(lines: readonly string[]): readonly Edit[] {
   const spaced = lines.map((line, index) =>
     oddLines.has(index) ? line.replace(ODD_SPACES, plainSpace) : line,
   )
-  const variants: readonly (readonly [Change, string])[] = [
+  const variants: readonly (readonly [LineChange, string])[] = [
     ...TAB_WIDTHS.map((columns) => [{ type: 'tabs', columns }, expandTabs(text, columns)] as const),
     [{ type: 'dashes' }, text.replace(/^( *)[‐-―−•](?= )/gm, '$1-')],
     [{ type: 'spaces' }, spaced.join('\n')],
@@ -116,7 +116,7 @@ const FLOW_KEY = /(?<=[{,] *)([\w./-]+)(:| )(?=[^\s:,}])/g
 function textEdits(line: string, first: number): readonly Edit[] {
   if (line.length > EDITED_LENGTH_MAX) return []
   const edit = (
-    type: Exclude<Change['type'], 'move' | 'tabs'>,
+    type: Exclude<LineChange['type'], 'move' | 'tabs'>,
     text: string,
     key?: string,
   ): Edit[] =>

@@ -3,10 +3,10 @@ import { groupBy } from '#engine/std/group-by'
 import type { SchemaData } from '../parse/kubernetes-schema'
 import { DISORDER, disorderOf, isItem, type OutlineLine, outlineOf } from '../parse/outline'
 import { type Edit, editsAround } from './edits'
-import { FAULT_TYPES, type Fault, type Inspection, inspect } from './inspect'
+import { FAULT_TYPES, type SyntaxFault, type YamlInspection, inspect } from './inspect'
 
 /** What is left for the tries on one text. A try spends its document's length, and a fixed part. */
-export interface Budget {
+export interface TryBudget {
   characters: number
 }
 
@@ -17,24 +17,24 @@ const MEANINGS_MAX = 2
 /** Once an edit makes the document valid, the search for a better one spends at most this. */
 const ALTERNATIVE_CHARACTERS_MAX = 200_000
 
-export interface Trial {
+export interface RepairAttempt {
   readonly edit: Edit
   /** After a second syntax error, this is about the lines before that. */
-  readonly result: Inspection
+  readonly result: YamlInspection
   /** Lower is better, and an earlier figure counts before a later one. */
   readonly rank: readonly number[]
 }
 
 interface Search {
   readonly lines: readonly string[]
-  readonly original: Inspection
+  readonly original: YamlInspection
   readonly schema: SchemaData
-  readonly budget: Budget
+  readonly budget: TryBudget
 }
 
 /** Returns the best edit for each meaning, the likeliest first. Empty if none removes a fault. */
-export function findRepairs(search: Search): readonly Trial[] {
-  const order = ({ type }: Fault) => FAULT_TYPES.indexOf(type)
+export function findRepairs(search: Search): readonly RepairAttempt[] {
+  const order = ({ type }: SyntaxFault) => FAULT_TYPES.indexOf(type)
   const faults = search.original.faults.toSorted((a, b) => order(a) - order(b) || a.line - b.line)
   for (const fault of faults.slice(0, FAULTS_MAX)) {
     const trials = tryEdits(search, fault).toSorted(compareRanks)
@@ -45,16 +45,16 @@ export function findRepairs(search: Search): readonly Trial[] {
   return []
 }
 
-const compareRanks = (a: Trial, b: Trial) =>
+const compareRanks = (a: RepairAttempt, b: RepairAttempt) =>
   a.rank.map((figure, index) => figure - b.rank[index]!).find(Boolean) ?? 0
 
 const sum = (figures: readonly number[]) => figures.reduce((total, one) => total + one, 0)
 
-const meaningOf = ({ result }: Trial) =>
+const meaningOf = ({ result }: RepairAttempt) =>
   JSON.stringify(result.fields.map(({ path, scalar }) => [path, scalar?.value]))
 
 /** Parsing is slow, so the edits that leave the best outline go first, and the worst are left out. */
-function tryEdits(search: Search, fault: Fault): readonly Trial[] {
+function tryEdits(search: Search, fault: SyntaxFault): readonly RepairAttempt[] {
   const { lines, budget } = search
   const cost = sum(lines.map(({ length }) => length)) + TRY_CHARACTERS
   if (budget.characters < cost) {
@@ -70,7 +70,7 @@ function tryEdits(search: Search, fault: Fault): readonly Trial[] {
     // The outline of a line means nothing until its tabs, spaces and dashes are plain.
     .filter(({ edit, disorder }) => disorder <= disorderMax || edit.change.type !== 'move')
     .sort((a, b) => a.disorder - b.disorder || a.edit.lines.length - b.edit.lines.length)
-  const trials: Trial[] = []
+  const trials: RepairAttempt[] = []
   let [validDisorder, reserve] = [Number.POSITIVE_INFINITY, 0]
   for (const { edit, disorder } of candidates) {
     if (disorder > validDisorder || budget.characters <= reserve) break
@@ -98,7 +98,7 @@ function tryEdits(search: Search, fault: Fault): readonly Trial[] {
 const MARGIN_LINES = 1
 
 /** Undefined unless the edit removes the fault, and what remains has nothing to do with either. */
-function tryEdit(search: Search, edit: Edit, fault: Fault): Inspection | undefined {
+function tryEdit(search: Search, edit: Edit, fault: SyntaxFault): YamlInspection | undefined {
   const { lines, original, schema } = search
   const [first, last] = [edit.first, edit.first + edit.lines.length - 1]
   const edited = lines.slice(0, first).concat(edit.lines, lines.slice(last + 1))
@@ -115,7 +115,7 @@ function tryEdit(search: Search, edit: Edit, fault: Fault): Inspection | undefin
   }
   // Without its kind, a document had no schema that could find faults.
   const isFewer = !original.isManifest || result.faults.length < original.faults.length
-  const isRelated = ({ type, line }: Fault) => {
+  const isRelated = ({ type, line }: SyntaxFault) => {
     const margin = type === 'structure' || type === 'repeated' ? MARGIN_LINES : 0
     const isStanding = line === fault.line && (margin > 0 || type === fault.type)
     return isStanding || (first - margin <= line && line <= last + margin)

@@ -4,7 +4,7 @@ import { streamDocuments } from '#engine/api/machinery/documents'
 import { parseQuantity } from '#engine/api/machinery/quantity'
 import { closestWord } from '#engine/std/closest-word'
 import { fieldOf } from '#engine/std/plain-object'
-import type { FieldPath } from '../parse/field-path'
+import type { YamlPath } from '../parse/field-path'
 import {
   definitionOf,
   resolveNode,
@@ -25,14 +25,14 @@ export const FAULT_TYPES = [
 ] as const
 
 /** Lines are indexes into the document's lines. */
-export interface Fault {
+export interface SyntaxFault {
   readonly type: (typeof FAULT_TYPES)[number]
   readonly line: number
 }
 
 /** A key or an item of a list, with its value. */
-export interface Field {
-  readonly path: FieldPath
+export interface YamlField {
+  readonly path: YamlPath
   readonly line: number
   /** Whether the schema names this key, unlike a label's. */
   readonly isDeclared: boolean
@@ -45,28 +45,28 @@ export interface Field {
   readonly lastLine: number
 }
 
-export interface Inspection {
-  readonly faults: readonly Fault[]
+export interface YamlInspection {
+  readonly faults: readonly SyntaxFault[]
   /** Empty after a syntax error. */
-  readonly fields: readonly Field[]
+  readonly fields: readonly YamlField[]
   /** Whether each document is a map with `apiVersion` and `kind`. */
   readonly isManifest: boolean
 }
 
 interface Walk {
   readonly schema: SchemaData
-  readonly faults: Fault[]
-  readonly fields: Field[]
+  readonly faults: SyntaxFault[]
+  readonly fields: YamlField[]
   readonly anchors: Set<string>
   lineAt(offset: number): number
   columnAt(offset: number): number
 }
 
 /** What is known of a field before its value is read. */
-type FieldSlot = Pick<Field, 'path' | 'line' | 'isDeclared' | 'schema'>
+type FieldSlot = Pick<YamlField, 'path' | 'line' | 'isDeclared' | 'schema'>
 
 /** A text has a syntax fault if kubectl refuses it, or if the positions of its fields are unknown. */
-export function inspect(text: string, schema: SchemaData): Inspection {
+export function inspect(text: string, schema: SchemaData): YamlInspection {
   const lines = lineCounterOf(text)
   const documents = yamlDocuments(text)
   const lineAt = (offset: number) => Math.max(0, lines.linePos(offset).line - 1)
@@ -132,7 +132,7 @@ function visit(walk: Walk, node: unknown, slot: FieldSlot): void {
   const lastLine = scalar ? Math.max(line, walk.lineAt(scalar.range[1] - 1)) : line
   walk.fields.push({ ...slot, scalar, column: walk.columnAt(scalar?.range[0] ?? 0), lastLine })
   if (isNode(node) && node.anchor) walk.anchors.add(node.anchor)
-  const report = (type: Fault['type']) => walk.faults.push({ type, line })
+  const report = (type: SyntaxFault['type']) => walk.faults.push({ type, line })
   if (isAlias(node)) {
     if (!walk.anchors.has(node.source)) report('structure')
     return
@@ -164,7 +164,7 @@ function isFittingScalar(value: unknown, { type, format }: SchemaNode, reference
   return typeof value === (type === 'integer' ? 'number' : type)
 }
 
-const isRequiredMetadata = (path: FieldPath) => path.length === 1 && path[0] === 'metadata'
+const isRequiredMetadata = (path: YamlPath) => path.length === 1 && path[0] === 'metadata'
 
 /** The API server requires some fields that its schema doesn't. */
 function requiredIn(map: YAMLMap, { path, schema }: FieldSlot): readonly string[] {

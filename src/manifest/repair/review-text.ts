@@ -6,8 +6,8 @@ import { defaultLimits } from '../parse/parse-manifest'
 import { isAccepted } from '../parse/syntax-error'
 import type { LineEdit, ReviewedDocument } from '../protocol'
 import { describeRepair } from './describe-repair'
-import { type Budget, findRepairs, type Trial } from './find-repairs'
-import { type Fault, inspect } from './inspect'
+import { type TryBudget, findRepairs, type RepairAttempt } from './find-repairs'
+import { type SyntaxFault, inspect } from './inspect'
 import { suggestValues } from './suggest-values'
 
 /** The limit on the tries for one text. It allows about 1,000 in a document of 30 lines. */
@@ -67,13 +67,13 @@ function splitDocuments(text: string): readonly { start: number; lines: string[]
   return documents.filter(({ lines }) => lines.some((line) => /^\s*[^\s#]/.test(line)))
 }
 
-function reviewDocument(lines: readonly string[], schema: SchemaData, budget: Budget): Findings {
+function reviewDocument(lines: readonly string[], schema: SchemaData, budget: TryBudget): Findings {
   const text = lines.join('\n')
   const original = inspect(text, schema)
   const isUnparsed = original.faults[0]?.type === 'syntax'
   if (isUnparsed && [...streamDocuments(text)].every(isAccepted)) return NO_FINDINGS
   const trials = findRepairs({ lines, original, schema, budget })
-  const toEdit = (trial: Trial): LineEdit => {
+  const toEdit = (trial: RepairAttempt): LineEdit => {
     const { edit, result } = trial
     // Any key can be a label, so a key that YAML reads elsewhere may just be in a wrong place.
     const isDeclared = result.fields.some(
@@ -84,7 +84,7 @@ function reviewDocument(lines: readonly string[], schema: SchemaData, budget: Bu
   }
   const [best] = trials
   // kubectl accepts a repeated key, and a wrong value leaves no doubt about the other fields.
-  const hasFault = (...types: Fault['type'][]) =>
+  const hasFault = (...types: SyntaxFault['type'][]) =>
     original.faults.some(({ type }) => types.includes(type))
   const isMisread =
     hasFault('structure', 'misspelled', 'missing') || best?.edit.change.type === 'separator'

@@ -8,11 +8,11 @@ import { closestWord } from '#engine/std/closest-word'
 import { isUnencodedText, repairBase64 } from '#engine/std/unencoded-text'
 import { straightenQuotes } from '../parse/pasted'
 import type { LineEdit } from '../protocol'
-import { STRAIGHT_QUOTES, type Wording } from './describe-repair'
-import { type Field, isQuantity } from './inspect'
+import { STRAIGHT_QUOTES, type RepairWording } from './describe-repair'
+import { type YamlField, isQuantity } from './inspect'
 
 /** Lines count from 0. */
-export function suggestValues(fields: readonly Field[], lines: readonly string[]): LineEdit[] {
+export function suggestValues(fields: readonly YamlField[], lines: readonly string[]): LineEdit[] {
   // Any other suggestion would take the quotes for a part of the value.
   const quotes = curlyQuotes(fields, lines)
   if (quotes.length > 0) return quotes
@@ -29,7 +29,7 @@ export function suggestValues(fields: readonly Field[], lines: readonly string[]
   return [...values, ...unencodedSecrets(fields, lines)]
 }
 
-function curlyQuotes(fields: readonly Field[], lines: readonly string[]): LineEdit[] {
+function curlyQuotes(fields: readonly YamlField[], lines: readonly string[]): LineEdit[] {
   const quoted = fields.filter(
     ({ scalar }) => scalar?.type === 'PLAIN' && /^[“”„‘’‚]/.test(scalar.source),
   )
@@ -41,9 +41,9 @@ function curlyQuotes(fields: readonly Field[], lines: readonly string[]): LineEd
 
 /** Keeps the value's quotes. Empty for a value of several lines. */
 function replaceValue(
-  { line, lastLine, scalar, column }: Field,
+  { line, lastLine, scalar, column }: YamlField,
   lines: readonly string[],
-  { right, ...wording }: Wording & { readonly right: string },
+  { right, ...wording }: RepairWording & { readonly right: string },
 ): LineEdit[] {
   const [text = '', wrong = ''] = [lines[line], scalar?.source]
   const start = text.indexOf(wrong, column)
@@ -56,7 +56,7 @@ type Nearest = readonly [right: string, reason: string] | undefined
 
 const SIZE = /^(\d+(?:\.\d+)?) ?([kmgt])i?b?$/i
 
-function nearestQuantity({ path, schema }: Field, wrong: string): Nearest {
+function nearestQuantity({ path, schema }: YamlField, wrong: string): Nearest {
   const [, number, unit = ''] = (isQuantity(schema) && SIZE.exec(wrong)) || []
   const resource = String(path.at(-1))
   if (number === undefined) return undefined
@@ -71,13 +71,13 @@ function nearestQuantity({ path, schema }: Field, wrong: string): Nearest {
   return isTiny ? [right, 'A small `m` means thousandths of a byte.'] : undefined
 }
 
-function nearestMode({ path, schema }: Field, wrong: string): Nearest {
+function nearestMode({ path, schema }: YamlField, wrong: string): Nearest {
   const isMode = schema?.type === 'integer' && /^(defaultMode|mode)$/.test(String(path.at(-1)))
   if (!isMode || wrong.startsWith('0') || !lacksOctalZero(Number(wrong))) return undefined
   return [`0${wrong}`, 'A file mode without its leading zero is a decimal number.']
 }
 
-function nearestChoice({ path, schema }: Field, wrong: string): Nearest {
+function nearestChoice({ path, schema }: YamlField, wrong: string): Nearest {
   const choices = schema?.enum ?? []
   const right = choices.includes(wrong) ? undefined : closestWord(wrong, choices)
   return right
@@ -86,7 +86,7 @@ function nearestChoice({ path, schema }: Field, wrong: string): Nearest {
 }
 
 /** Renames `data` if all its values are plain text. Otherwise it encodes those that are. */
-function unencodedSecrets(fields: readonly Field[], lines: readonly string[]): LineEdit[] {
+function unencodedSecrets(fields: readonly YamlField[], lines: readonly string[]): LineEdit[] {
   const values = fields.filter(
     ({ path, schema }) => path.length === 2 && path[0] === 'data' && schema?.format === 'byte',
   )

@@ -28,7 +28,7 @@ import type { KubeObject, ResourceRef } from '#engine/api/object'
 import * as resources from '#engine/api/resources'
 import { daemonSpec, placement } from '#engine/api/workloads/daemon-placement'
 import { typeOf } from '#engine/explain/references/object-type'
-import type { Survey } from '../additions/survey'
+import type { AppIndex } from '../additions/survey'
 import { withClaimTemplates, workloadOf } from '../additions/workload'
 
 /** A trial counts at most this many pods of one workload. */
@@ -66,7 +66,7 @@ function admitAlone(manifest: KubeObject): Admitted | undefined {
 
 /** Returns a namespace's objects of one type with their defaults, apart from the invalid ones. */
 export function validObjects<T extends KubeObject>(
-  survey: Survey,
+  survey: AppIndex,
   type: string,
   namespace: string,
 ): readonly T[] {
@@ -76,7 +76,7 @@ export function validObjects<T extends KubeObject>(
     .flatMap((one) => (one?.reasons.length === 0 ? [one.object as T] : []))
 }
 
-function replicasOf(survey: Survey, object: KubeObject): number {
+function replicasOf(survey: AppIndex, object: KubeObject): number {
   switch (object.kind) {
     case 'DaemonSet': {
       const spec = daemonSpec(object as DaemonSet)
@@ -92,12 +92,12 @@ function replicasOf(survey: Survey, object: KubeObject): number {
 }
 
 /** The admission of one namespace. */
-export class Admission {
-  readonly #survey: Survey
+export class NamespaceAdmission {
+  readonly #survey: AppIndex
   readonly namespace: string
   readonly ranges: readonly LimitRange[]
 
-  constructor(survey: Survey, namespace: string) {
+  constructor(survey: AppIndex, namespace: string) {
     this.#survey = survey
     this.namespace = namespace
     this.ranges = validObjects(survey, 'LimitRange', namespace)

@@ -8,28 +8,28 @@ import type { App, Plan } from '../additions/addition'
 import { append } from '../additions/draft'
 import { ingressControllerOf } from '../additions/ingress-controller'
 import {
-  type Connection,
+  type PlannedConnection,
   connectionsThrough,
   evaluate,
-  type Peer,
+  type PolicyPeer,
   peerItem,
   selectsByLabel,
 } from '../additions/policies'
-import { Survey } from '../additions/survey'
+import { AppIndex } from '../additions/survey'
 import { applyPlan, withAdjustment, withWarnings } from './edit-plan'
 
 const directions: readonly Direction[] = ['ingress', 'egress']
 const dnsLabels = { 'k8s-app': 'kube-dns' }
-const dns: Peer = { name: 'DNS', namespace: 'kube-system', labels: dnsLabels, selector: dnsLabels }
+const dns: PolicyPeer = { name: 'DNS', namespace: 'kube-system', labels: dnsLabels, selector: dnsLabels }
 
 /** A call to a Service, with the connections that it needs. */
 interface Call {
   readonly service: Service
-  readonly connections: readonly Connection[]
+  readonly connections: readonly PlannedConnection[]
 }
 
 /** Yields the calls that the workloads' configuration names, and those of the Ingresses. */
-function* callsOf(survey: Survey): Generator<Call> {
+function* callsOf(survey: AppIndex): Generator<Call> {
   for (const from of survey.workloads) {
     for (const { service, port } of survey.callsOf(from)) {
       const lookup = { from, to: dns, port: 53, protocol: 'UDP' }
@@ -54,8 +54,8 @@ function* callsOf(survey: Survey): Generator<Call> {
 }
 
 /** Returns the ends of the app's connections at which a policy drops them, each by an ID. */
-function blockedEnds(survey: Survey) {
-  const blocked = new Map<string, { connection: Connection; direction: Direction }>()
+function blockedEnds(survey: AppIndex) {
+  const blocked = new Map<string, { connection: PlannedConnection; direction: Direction }>()
   if (survey.all('NetworkPolicy').length === 0) return blocked
   for (const { service, connections } of callsOf(survey)) {
     for (const connection of connections) {
@@ -71,7 +71,7 @@ function blockedEnds(survey: Survey) {
 }
 
 /** Returns a rule that allows a connection, and its note. */
-function ruleFor({ to, port, protocol }: Connection, from: Peer, direction: Direction) {
+function ruleFor({ to, port, protocol }: PlannedConnection, from: PolicyPeer, direction: Direction) {
   if (direction === 'ingress') {
     const rule = { from: [peerItem(from, to.namespace)] }
     return { rule, text: `Lets ${from.name} call these pods` }
@@ -83,7 +83,7 @@ function ruleFor({ to, port, protocol }: Connection, from: Peer, direction: Dire
   return { rule, text: `Lets these pods call ${to.name}` }
 }
 
-function warningOf({ from, to }: Connection, { metadata }: NetworkPolicy): string {
+function warningOf({ from, to }: PlannedConnection, { metadata }: NetworkPolicy): string {
   const calls = from
     ? `blocks the calls from ${from.name} to ${to.name}`
     : `may block the ingress controller's calls to ${to.name}`
@@ -91,12 +91,12 @@ function warningOf({ from, to }: Connection, { metadata }: NetworkPolicy): strin
 }
 
 export function allowNewConnections(app: App, original: Plan): Plan {
-  const blockedBefore = blockedEnds(new Survey(app))
+  const blockedBefore = blockedEnds(new AppIndex(app))
   let plan = original
-  for (const [id, { connection, direction }] of blockedEnds(new Survey(applyPlan(app, plan)))) {
+  for (const [id, { connection, direction }] of blockedEnds(new AppIndex(applyPlan(app, plan)))) {
     if (blockedBefore.has(id)) continue
     // A rule for an earlier connection may have allowed this one too.
-    const survey = new Survey(applyPlan(app, plan))
+    const survey = new AppIndex(applyPlan(app, plan))
     const { policies, isAllowed } = evaluate(survey, connection, direction)
     if (isAllowed) continue
     const policy = policies.find((one) => selectsByLabel(one) && survey.app.file.includes(one))

@@ -2,11 +2,11 @@
 import type { KubeObject } from '#engine/api/object'
 import { jsonEqual } from '#engine/std/json-equal'
 import { withField } from '#engine/std/plain-object'
-import type { App, FieldEdit, FieldPath, Place, Plan } from '../additions/addition'
+import type { App, FieldEdit, PlanPath, FieldPlace, Plan } from '../additions/addition'
 
 /** A value that a trial sets in a plan, with the note that says why. */
-export interface Adjustment extends FieldEdit, Place {
-  readonly note: { readonly path: FieldPath; readonly text: string }
+export interface Adjustment extends FieldEdit, FieldPlace {
+  readonly note: { readonly path: PlanPath; readonly text: string }
 }
 
 /** Returns the app as it is after a plan. The new objects are at the end of its file. */
@@ -21,7 +21,7 @@ export function applyPlan(app: App, { fields, objects }: Plan): App {
 }
 
 /** Whether the field `inner` is the field `outer`, or a part of it. */
-const isInside = (inner: Place, outer: Place): boolean =>
+const isInside = (inner: FieldPlace, outer: FieldPlace): boolean =>
   inner.object === outer.object && outer.path.every((step, at) => inner.path[at] === step)
 
 /** Sets a value inside what the plan already writes, or else as a further edit of the file. */

@@ -11,8 +11,8 @@ import { DEPLOYMENTS } from '#engine/api/resources'
 import { fenceposts } from '#engine/api/workloads/fenceposts'
 import { amountsOf } from '#engine/api/workloads/pod-resources'
 import { typeOf } from '#engine/explain/references/object-type'
-import type { Survey } from '../additions/survey'
-import { type Admission, type Admitted, validObjects } from './admission'
+import type { AppIndex } from '../additions/survey'
+import { type NamespaceAdmission, type Admitted, validObjects } from './admission'
 
 /** The time matters only for pods that are being deleted, and a trial has none. */
 const now = 0
@@ -31,11 +31,11 @@ function withUsage(quotas: readonly ResourceQuota[], admitted: readonly Admitted
 
 /** The quotas of one namespace, charged with all its objects but those that a plan writes. */
 export class Quotas {
-  readonly #survey: Survey
-  readonly #admission: Admission
+  readonly #survey: AppIndex
+  readonly #admission: NamespaceAdmission
   readonly #quotas: readonly ResourceQuota[]
 
-  constructor(survey: Survey, admission: Admission, written: readonly KubeObject[]) {
+  constructor(survey: AppIndex, admission: NamespaceAdmission, written: readonly KubeObject[]) {
     this.#survey = survey
     this.#admission = admission
     const { namespace } = admission

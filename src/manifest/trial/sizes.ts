@@ -13,7 +13,7 @@ import type { KubeObject } from '#engine/api/object'
 import { containersAt } from '#engine/explain/references/pod-template'
 import { jsonEqual } from '#engine/std/json-equal'
 import { childAt } from '#engine/std/plain-object'
-import type { FieldPath } from '../additions/addition'
+import type { PlanPath } from '../additions/addition'
 import { usualResources } from '../additions/workload/resources'
 import type { Adjustment } from './edit-plan'
 
@@ -32,13 +32,13 @@ type Resource = 'cpu' | 'memory' | 'storage'
 
 interface WrittenContainer {
   readonly index: number
-  readonly path: FieldPath
+  readonly path: PlanPath
   readonly container: Container
   /** The user's own version, whose values stay. Undefined if the container is new. */
   readonly old: Container | undefined
 }
 
-const noteAt = (path: FieldPath) => ({ path, text: "Fits this namespace's limits" })
+const noteAt = (path: PlanPath) => ({ path, text: "Fits this namespace's limits" })
 /** The usual sizes are multiplied by each of these in turn. */
 const factors = [1, 1 / 2, 1 / 4, 1 / 8, 2, 4]
 /** Pairs of a request and a limit. The later ones are closer, for `maxLimitRequestRatio`. */
@@ -69,7 +69,7 @@ function clamp(ranges: readonly LimitRange[], name: Resource, millis: number): n
   return Math.min(Math.max(millis, ...bounds('min')), ...bounds('max'))
 }
 
-const valueAt = (object: unknown, path: FieldPath) => path.reduce(childAt, object)
+const valueAt = (object: unknown, path: PlanPath) => path.reduce(childAt, object)
 
 /** Returns the containers that a plan adds, or whose requests and limits it changes. */
 function writtenContainers({ index, object, old }: WrittenObject): readonly WrittenContainer[] {

@@ -1,9 +1,9 @@
 // Tries an addition with the engine's own rules before it is written.
 import type { KubeObject } from '#engine/api/object'
 import type { App, Plan } from '../additions/addition'
-import { Survey } from '../additions/survey'
+import { AppIndex } from '../additions/survey'
 import type { TriedPlan } from '../protocol'
-import { Admission } from './admission'
+import { NamespaceAdmission } from './admission'
 import { allowNewConnections } from './connections'
 import { applyPlan, withAdjustment, withWarnings } from './edit-plan'
 import { Quotas } from './quotas'
@@ -25,9 +25,9 @@ export function tryPlan(app: App, plan: Plan): TriedPlan {
   const olds = written.flatMap(({ old }) => old ?? [])
   // A connection may also add a Service in another namespace, so each namespace has its own judge.
   const namespaces = new Set(written.map(({ object }) => object.metadata.namespace ?? ''))
-  const survey = new Survey(app)
+  const survey = new AppIndex(app)
   const judges = [...namespaces].map((namespace) => {
-    const admission = new Admission(survey, namespace)
+    const admission = new NamespaceAdmission(survey, namespace)
     return { admission, quotas: new Quotas(survey, admission, olds) }
   })
   const reasonsOf = (objects: readonly KubeObject[]) =>

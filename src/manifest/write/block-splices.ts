@@ -1,6 +1,6 @@
 // Adds, replaces and removes an entry of a block collection.
 import { isCollection, isMap } from 'yaml'
-import { columnOf, type Entry, entryEnd, entryStart, keysOf, nodeOf } from './entries'
+import { columnOf, type YamlEntry, entryEnd, entryStart, keysOf, nodeOf } from './entries'
 import { indented, joinLines } from './new-text'
 import {
   COMMENT_OR_BLANK,
@@ -14,7 +14,7 @@ import {
 } from './splice'
 
 /** Puts `lines` before the entry at an index, and before the comments above that entry. */
-export function insertInBlock(text: string, entry: Entry, lines: readonly string[]): Splice {
+export function insertInBlock(text: string, entry: YamlEntry, lines: readonly string[]): Splice {
   const { parent, index } = entry
   const first = entryStart(text, { parent, index: 0 })
   // A first field that shares its line with a dash stays first, so that its line doesn't change.
@@ -26,7 +26,7 @@ export function insertInBlock(text: string, entry: Entry, lines: readonly string
 }
 
 /** Returns the start of the line below an entry, and below the comments that are indented under it. */
-function lineBelow(text: string, entry: Entry): number {
+function lineBelow(text: string, entry: YamlEntry): number {
   const column = columnOf(text, entry.parent)
   let below = nextLine(text, entryEnd(text, entry))
   for (let start = below; start < text.length; start = nextLine(text, start)) {
@@ -39,7 +39,7 @@ function lineBelow(text: string, entry: Entry): number {
 }
 
 /** Replaces an entry. It keeps the spelling of its key, and the comment on the key's line. */
-export function replaceInBlock(text: string, entry: Entry, lines: readonly string[]): Splice {
+export function replaceInBlock(text: string, entry: YamlEntry, lines: readonly string[]): Splice {
   const { parent, index } = entry
   const [start, end] = [entryStart(text, entry), entryEnd(text, entry)]
   const [first = '', ...rest] = lines
@@ -59,7 +59,7 @@ function tail(text: string, end: number): string {
 }
 
 /** The entry must not be the only one. */
-export function removeFromBlock(text: string, entry: Entry): Splice {
+export function removeFromBlock(text: string, entry: YamlEntry): Splice {
   const first = entryStart(text, entry)
   const start = lineStart(text, first)
   const end = nextLine(text, entryEnd(text, entry))

@@ -6,21 +6,21 @@ import type { FieldEdit } from '../additions/addition'
 import { entriesAlong, nodeOf } from './entries'
 import { nested, spliceField } from './field-splice'
 import type { FileStyle } from './file-style'
-import { type Section, spliced } from './sections'
+import { type FileSection, spliced } from './sections'
 
 /** Undefined if the edit would change another value too. */
 export function editSection(
-  section: Section,
+  section: FileSection,
   edit: FieldEdit,
   style: FileStyle,
-): Section | undefined {
+): FileSection | undefined {
   const root = section.tree?.contents
   const old = edit.path.reduce(childAt, section.value)
   if (jsonEqual(old, edit.value)) return section
   const entry = entriesAlong(root, edit.path)[edit.path.length - 1]
   const parts = entry && innerEdits(nodeOf(entry), old, edit)
   if (parts) {
-    return parts.reduce<Section | undefined>(
+    return parts.reduce<FileSection | undefined>(
       (edited, part) => edited && editSection(edited, part, style),
       section,
     )

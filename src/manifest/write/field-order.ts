@@ -1,5 +1,5 @@
 // The order in which people usually write Kubernetes' fields.
-import type { FieldPath } from '../additions/addition'
+import type { PlanPath } from '../additions/addition'
 
 const CONTAINER = `name image imagePullPolicy restartPolicy command args workingDir ports envFrom env
   resources startupProbe readinessProbe livenessProbe lifecycle securityContext volumeMounts`
@@ -32,7 +32,7 @@ const ORDERS = new Map([
  * Returns the index that a new field gets among the `keys` of its map: that of the field which
  * usually follows it, or else the end. `path` leads from the object to the new field.
  */
-export function indexOfNewField(path: FieldPath, keys: readonly string[]): number {
+export function indexOfNewField(path: PlanPath, keys: readonly string[]): number {
   const [key = '', mapName = ''] = path.filter((step) => typeof step === 'string').reverse()
   const order = ORDERS.get(mapName)?.split(/\s+/) ?? []
   const later = order.includes(key) ? order.slice(order.indexOf(key) + 1) : []

@@ -1,8 +1,8 @@
 // Decides which text one edit of a field changes.
 import { isCollection, isMap, isNode, isScalar } from 'yaml'
-import type { FieldEdit, FieldPath } from '../additions/addition'
+import type { FieldEdit, PlanPath } from '../additions/addition'
 import { insertInBlock, removeFromBlock, replaceInBlock } from './block-splices'
-import { type Collection, type Entry, entriesAlong, keysOf, nodeOf } from './entries'
+import { type Collection, type YamlEntry, entriesAlong, keysOf, nodeOf } from './entries'
 import { indexOfNewField } from './field-order'
 import type { FileStyle } from './file-style'
 import { insertInFlow, ownIndent, removeFromFlow } from './flow-splices'
@@ -30,7 +30,7 @@ export function spliceField(source: Source, { path, value }: FieldEdit): Splice 
 }
 
 /** Wraps a value in the maps and lists that lead to it. */
-export function nested(path: FieldPath, value: unknown): unknown {
+export function nested(path: PlanPath, value: unknown): unknown {
   return path.reduceRight(
     (inner, step) => (typeof step === 'number' ? [inner] : { [step]: inner }),
     value,
@@ -48,7 +48,7 @@ function insert({ text, style }: Source, parent: Collection, { path, value }: Fi
   return insertInFlow(text, entry, (indent) => head + inlineText(value, style, indent))
 }
 
-function remove(source: Source, entries: readonly Entry[]): Splice | undefined {
+function remove(source: Source, entries: readonly YamlEntry[]): Splice | undefined {
   const [entry, holder] = entries.toReversed()
   if (!entry) return undefined
   const { parent } = entry
@@ -56,7 +56,7 @@ function remove(source: Source, entries: readonly Entry[]): Splice | undefined {
   return parent.flow ? removeFromFlow(source.text, entry) : removeFromBlock(source.text, entry)
 }
 
-function replace({ text, style }: Source, entry: Entry, value: unknown): Splice | undefined {
+function replace({ text, style }: Source, entry: YamlEntry, value: unknown): Splice | undefined {
   const { parent, index } = entry
   const node = nodeOf(entry)
   if (!isNode(node)) return undefined

@@ -1,5 +1,5 @@
 // Adds and removes an entry of a flow collection, which is also what JSON consists of.
-import { type Entry, entryEnd, entryStart } from './entries'
+import { type YamlEntry, entryEnd, entryStart } from './entries'
 import {
   COMMENT_OR_BLANK,
   isFirstInLine,
@@ -12,7 +12,7 @@ import {
 } from './splice'
 
 /** Returns the indent of an entry that has its lines to itself. Undefined if it shares one. */
-export function ownIndent(text: string, entry: Entry): string | undefined {
+export function ownIndent(text: string, entry: YamlEntry): string | undefined {
   const start = entryStart(text, entry)
   const isLast = /^\s*,?\s*(#|$)/.test(restOfLine(text, entryEnd(text, entry)))
   return isLast && isFirstInLine(text, start) ? textBefore(text, start) : undefined
@@ -21,7 +21,7 @@ export function ownIndent(text: string, entry: Entry): string | undefined {
 /** Puts an entry at an index of a collection that isn't empty, laid out like its neighbor. */
 export function insertInFlow(
   text: string,
-  { parent, index }: Entry,
+  { parent, index }: YamlEntry,
   write: (indent: string | undefined) => string,
 ): Splice {
   const neighbor = { parent, index: Math.min(index, parent.items.length - 1) }
@@ -41,7 +41,7 @@ export function insertInFlow(
 }
 
 /** The entry must not be the only one. */
-export function removeFromFlow(text: string, entry: Entry): Splice {
+export function removeFromFlow(text: string, entry: YamlEntry): Splice {
   const { parent, index } = entry
   const [start, end] = [entryStart(text, entry), entryEnd(text, entry)]
   const hasOwnLines = ownIndent(text, entry) !== undefined

@@ -6,7 +6,7 @@ import { lineCounterOf, yamlDocuments } from '../parse/syntax-trees'
 import { endOf, lineStart, nextLine, type Splice, startOfRun } from './splice'
 
 /** Whole lines of a file, with at most one document. */
-export interface Section {
+export interface FileSection {
   /** The text that the offsets of `tree` refer to. The section is a part of it. */
   readonly source: string
   readonly start: number
@@ -27,7 +27,7 @@ const HEADING = /^(\s*$|#(?! {2})|%)/
  * Returns what stands above the first document's `---`, and a section for each YAML document.
  * Undefined if the text exceeds a manifest's limits, or has an object that only kubectl can read.
  */
-export function sectionsOf(text: string): { header: Section; documents: Section[] } | undefined {
+export function sectionsOf(text: string): { header: FileSection; documents: FileSection[] } | undefined {
   const { documents, errors } = parseManifest(text)
   if (errors.some(({ range }) => !range)) return undefined
   const trees = yamlDocuments(text)
@@ -44,7 +44,7 @@ export function sectionsOf(text: string): { header: Section; documents: Section[
     const contentEnd = nextLine(text, endOf(text, previous.contents))
     return Math.min(start, Math.max(contentEnd, startOfRun(text, start, HEADING)))
   })
-  const cut = (start = 0, end = text.length): Section => {
+  const cut = (start = 0, end = text.length): FileSection => {
     return { source: text, start, end, written: linesOf(text.slice(start, end)).map(() => false) }
   }
   return {
@@ -67,7 +67,7 @@ export function isVacant({ contents, directives }: Document.Parsed): boolean {
   return isScalar(contents) && contents.source === '' && !directives.docEnd
 }
 
-export function separator(lineBreak: string): Section {
+export function separator(lineBreak: string): FileSection {
   const source = `---${lineBreak}`
   return { source, start: 0, end: source.length, written: [false] }
 }
@@ -77,7 +77,7 @@ export function verified(
   source: string,
   value: unknown,
   written: readonly boolean[] = linesOf(source).map(() => true),
-): Section | undefined {
+): FileSection | undefined {
   const trees = yamlDocuments(source)
   if (trees.length !== 1 || trees[0]!.errors.length > 0) return undefined
   if (!jsonEqual(parseManifest(source).documents[0]?.value, value)) return undefined
@@ -85,7 +85,7 @@ export function verified(
 }
 
 /** Undefined unless the section's document has `value` after the splice. */
-export function spliced(section: Section, splice: Splice, value: unknown): Section | undefined {
+export function spliced(section: FileSection, splice: Splice, value: unknown): FileSection | undefined {
   const { source, start, end } = section
   const text = source.slice(start, splice.start) + splice.text + source.slice(splice.end, end)
   const [before, after] = [linesOf(textOf(section)), linesOf(text)]
@@ -100,7 +100,7 @@ export function spliced(section: Section, splice: Splice, value: unknown): Secti
   return verified(text, value, written)
 }
 
-export function textOf({ source, start, end }: Section): string {
+export function textOf({ source, start, end }: FileSection): string {
   return source.slice(start, end)
 }
 

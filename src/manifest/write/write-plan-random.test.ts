@@ -6,10 +6,10 @@ import { isCollection, isNode, stringify, type ToStringOptions } from 'yaml'
 import type { KubeObject } from '#engine/api/object'
 import { childAt } from '#engine/std/plain-object'
 import { examples } from '#teaching/lessons/examples/catalog'
-import type { FieldEdit, FieldPath, Place } from '../additions/addition'
+import type { FieldEdit, PlanPath, FieldPlace } from '../additions/addition'
 import { type Manifest, parseManifest } from '../parse/parse-manifest'
 import { yamlDocuments } from '../parse/syntax-trees'
-import type { WriteRequest, Written } from '../protocol'
+import type { TextWriteRequest, Written } from '../protocol'
 import { writePlan } from './write-plan'
 
 const numRuns = Number(process.env.KUBARIUM_CASES ?? 20)
@@ -65,7 +65,7 @@ const choices = fc.record({
 })
 type Choices = typeof choices extends fc.Arbitrary<infer T> ? T : never
 
-function pathsIn(value: unknown): readonly FieldPath[] {
+function pathsIn(value: unknown): readonly PlanPath[] {
   if (typeof value !== 'object' || value === null) return []
   const steps = Array.isArray(value) ? [...value.keys()] : Object.keys(value)
   return steps.flatMap((step) => [
@@ -74,7 +74,7 @@ function pathsIn(value: unknown): readonly FieldPath[] {
   ])
 }
 
-function placesIn(objects: readonly unknown[]): readonly Place[] {
+function placesIn(objects: readonly unknown[]): readonly FieldPlace[] {
   return objects.flatMap((value, object) => pathsIn(value).map((path) => ({ object, path })))
 }
 
@@ -82,10 +82,10 @@ function placesIn(objects: readonly unknown[]): readonly Place[] {
 function planOf(
   objects: readonly unknown[],
   { edits, specs, after }: Choices,
-): WriteRequest['plan'] {
+): TextWriteRequest['plan'] {
   const places = placesIn(objects)
-  const fields: (FieldEdit & Place)[] = []
-  const parentOf = ({ object, path }: Place) => `${[object, ...path.slice(0, -1)].join()},`
+  const fields: (FieldEdit & FieldPlace)[] = []
+  const parentOf = ({ object, path }: FieldPlace) => `${[object, ...path.slice(0, -1)].join()},`
   for (const { at, key, value, kind } of edits) {
     const { object, path } = places[at % places.length]!
     const old = path.reduce(childAt, objects[object])
@@ -106,7 +106,7 @@ function planOf(
   }
 }
 
-function edited(objects: readonly unknown[], { fields }: WriteRequest['plan']): unknown[] {
+function edited(objects: readonly unknown[], { fields }: TextWriteRequest['plan']): unknown[] {
   const copies: unknown[] = JSON.parse(JSON.stringify(objects))
   for (const { object, path, value } of fields) {
     const parent = path.slice(0, -1).reduce(childAt, copies[object]) as object
@@ -119,7 +119,7 @@ function edited(objects: readonly unknown[], { fields }: WriteRequest['plan']): 
 }
 
 /** Whether an edit may have to change a line of the old text. */
-function concerns(text: string, manifest: Manifest, field: FieldEdit & Place) {
+function concerns(text: string, manifest: Manifest, field: FieldEdit & FieldPlace) {
   const { index } = manifest.documents[field.object]!
   const tree = yamlDocuments(text).filter(({ contents }) => isCollection(contents))[field.object]!
   const exists = tree.hasIn(field.path)
@@ -144,7 +144,7 @@ function firstMissing(some: readonly string[], all: readonly string[]): string |
   })
 }
 
-function expectLines({ text, plan }: WriteRequest, written: Written): void {
+function expectLines({ text, plan }: TextWriteRequest, written: Written): void {
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n'
   const manifest = parseManifest(text)
   const checks = plan.fields.map((field) => concerns(text, manifest, field))

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#engine/api/object'
-import type { FieldPath } from '../additions/addition'
+import type { PlanPath } from '../additions/addition'
 import { parseManifest } from '../parse/parse-manifest'
-import type { WriteRequest, Written } from '../protocol'
+import type { TextWriteRequest, Written } from '../protocol'
 import { writePlan } from './write-plan'
 
-type Plan = Partial<WriteRequest['plan']>
+type Plan = Partial<TextWriteRequest['plan']>
 
-function write(text: string, plan: Plan, places: WriteRequest['places'] = []) {
+function write(text: string, plan: Plan, places: TextWriteRequest['places'] = []) {
   const locations = parseManifest(text).documents.map(({ index }) => ({
     document: index,
     path: [],
@@ -26,7 +26,7 @@ function expectWritten(marked: string, plan: Plan): void {
   }
 }
 
-function pathOf(dotted: string): FieldPath {
+function pathOf(dotted: string): PlanPath {
   return dotted.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step))
 }
 

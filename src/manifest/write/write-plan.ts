@@ -1,7 +1,7 @@
 // Writes a plan into a manifest's text. The YAML library's own writer would reformat the rest.
 import { isScalar } from 'yaml'
-import type { FieldPath } from '../additions/addition'
-import type { WriteRequest, WriteResult, Written } from '../protocol'
+import type { PlanPath } from '../additions/addition'
+import type { TextWriteRequest, TextWriteResult, Written } from '../protocol'
 import { editSection } from './edit-section'
 import { entriesAlong, entryStart, nodeOf } from './entries'
 import { lineBreakOf, styleOf } from './file-style'
@@ -10,7 +10,7 @@ import { reformatAdvice } from './reformat-advice'
 import {
   hasSeparator,
   isVacant,
-  type Section,
+  type FileSection,
   sectionsOf,
   separator,
   textOf,
@@ -18,11 +18,11 @@ import {
 } from './sections'
 import { endOf, isBlockScalar, nextLine, startOf, textBefore } from './splice'
 
-export function writePlan(request: WriteRequest): WriteResult {
+export function writePlan(request: TextWriteRequest): TextWriteResult {
   return write(request) ?? reformatAdvice(request.text)
 }
 
-function write(request: WriteRequest): Written | undefined {
+function write(request: TextWriteRequest): Written | undefined {
   const { plan } = request
   const { bom, text, missingBreak } = wholeLines(request.text)
   const file = sectionsOf(text)
@@ -79,10 +79,10 @@ function wholeLines(original: string): { bom: string; text: string; missingBreak
 
 /** Returns new documents with the `---` that they need between those above and below them. */
 function separated(
-  added: readonly Section[],
-  { above, below }: Record<'above' | 'below', readonly Section[]>,
+  added: readonly FileSection[],
+  { above, below }: Record<'above' | 'below', readonly FileSection[]>,
   lineBreak: string,
-): readonly Section[] {
+): readonly FileSection[] {
   if (added.length === 0) return []
   const [previous, next] = [above.at(-1)?.tree, below[0]?.tree]
   const isFirstSeparated = previous ? !isVacant(previous) : next && hasSeparator(next)
@@ -92,9 +92,9 @@ function separated(
 }
 
 function locate(
-  sections: readonly Section[],
-  section: Section,
-  path: FieldPath,
+  sections: readonly FileSection[],
+  section: FileSection,
+  path: PlanPath,
 ): Written['places'][number] {
   const { source, tree } = section
   const above = sections.slice(0, sections.indexOf(section))

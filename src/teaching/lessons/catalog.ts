@@ -1,7 +1,7 @@
 // The index of the built-in courses, which Vite builds from the files `courses/COURSE/NN-ID.md`.
-import { type LessonEntry, type LessonFile, toLessonFile } from './lesson-file'
+import { type LessonEntry, type LoadedLessonFile, toLessonFile } from './lesson-file'
 
-export interface CatalogLesson extends LessonFile {
+export interface CatalogLesson extends LoadedLessonFile {
   /** The file's name without its number and extension, as in `#lesson=quorum`. */
   readonly id: string
   readonly courseId: string

@@ -9,12 +9,12 @@ export interface LessonEntry {
   readonly url: string
 }
 
-export interface LessonFile extends Omit<LessonEntry, 'url'> {
+export interface LoadedLessonFile extends Omit<LessonEntry, 'url'> {
   /** Returns the Markdown, for `parseLesson`. All calls share one download, which outlasts an outage. */
   loadText(): Promise<string>
 }
 
-export function toLessonFile({ title, stepCount, url }: LessonEntry): LessonFile {
+export function toLessonFile({ title, stepCount, url }: LessonEntry): LoadedLessonFile {
   let text: Promise<string> | undefined
   const loadText = () => {
     text ??= fetchSiteFile(url).then((json) => JSON.parse(json) as string)

@@ -1,10 +1,10 @@
 // The index of the built-in lessons' released revisions, against which older results are checked.
 import { firstVersion } from '#engine/lab/runs/build'
 import { findLesson } from './catalog'
-import { type LessonEntry, type LessonFile, toLessonFile } from './lesson-file'
+import { type LessonEntry, type LoadedLessonFile, toLessonFile } from './lesson-file'
 import index from './released/index.json'
 
-export interface Revision extends LessonFile {
+export interface LessonRevision extends LoadedLessonFile {
   /** See `revisionOf`. */
   readonly hash: string
   /** The first version of Kubarium that had this revision. */
@@ -22,12 +22,12 @@ const replacedEntries: Record<string, LessonEntry> = import.meta.glob('./release
   import: 'default',
   eager: true,
 })
-const replacedFiles: ReadonlyMap<string, LessonFile> = new Map(
+const replacedFiles: ReadonlyMap<string, LoadedLessonFile> = new Map(
   Object.entries(replacedEntries).map(([path, entry]) => [path, toLessonFile(entry)]),
 )
 
 /** Oldest first. Empty unless `id` is a built-in lesson. */
-export function revisionsOf(id: string): readonly Revision[] {
+export function revisionsOf(id: string): readonly LessonRevision[] {
   return Object.entries(released.get(id) ?? {}).flatMap(([version, hash]) => {
     const file = replacedFiles.get(`./released/${id}.${version}.md`) ?? findLesson(id)
     return file ? { ...file, hash, version } : []
@@ -35,7 +35,7 @@ export function revisionsOf(id: string): readonly Revision[] {
 }
 
 /** Data without a hash is from the first version. Undefined if the lesson has no such revision. */
-export function findRevision(id: string, hash: string | undefined): Revision | undefined {
+export function findRevision(id: string, hash: string | undefined): LessonRevision | undefined {
   return revisionsOf(id).find((revision) =>
     hash === undefined ? revision.version === firstVersion : revision.hash === hash,
   )

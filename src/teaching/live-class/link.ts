@@ -25,7 +25,7 @@ interface LinkOptions<In> {
   onStatus(status: LinkStatus): void
 }
 
-export class Link<In extends { readonly type: string }, Out> {
+export class RelayLink<In extends { readonly type: string }, Out> {
   readonly #options: LinkOptions<In>
   #socket: ReturnType<OpenSocket> | undefined
   #isWelcomed = false

@@ -12,7 +12,7 @@ import {
 } from './state'
 
 /** What a browser keeps about one student of a class. */
-export interface Membership {
+export interface StudentMembership {
   readonly code: string
   readonly key: string
   readonly name: string
@@ -32,7 +32,7 @@ export interface Membership {
   readonly opened?: { readonly step: string; readonly atMs: number }
 }
 
-const validateMembership = shape<Membership>({
+const validateMembership = shape<StudentMembership>({
   code: identifier,
   key: identifier,
   name: text(NAME_LENGTH_MAX),
@@ -47,5 +47,5 @@ const validateMembership = shape<Membership>({
 })
 
 /** Undefined unless `value` is a stored membership. */
-export const parseMembership = (value: unknown): Membership | undefined =>
-  validateMembership(value) ? undefined : (value as Membership)
+export const parseMembership = (value: unknown): StudentMembership | undefined =>
+  validateMembership(value) ? undefined : (value as StudentMembership)

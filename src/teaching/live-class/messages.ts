@@ -7,10 +7,10 @@ import { PART_LENGTH, ROSTER_MAX, STUDENTS_MAX } from './limits'
 import {
   type Board,
   board,
-  type ChecksOf,
+  type FieldChecks,
   identifier,
   list,
-  type Note,
+  type TeacherNote,
   note,
   type Student,
   type StudentState,
@@ -35,13 +35,13 @@ export type Hello = { readonly version: number } & (
 )
 
 /** A piece of a run, a result or a destination. An empty file means that the page has none. */
-export interface Part {
+export interface MessagePart {
   readonly file: string
   readonly text: string
   readonly isLast: boolean
 }
 
-export interface Policy {
+export interface ClassPolicy {
   readonly removed: readonly string[]
   /** The only students who may connect. Undefined while the class is open to newcomers. */
   readonly members?: readonly string[] | undefined
@@ -83,7 +83,7 @@ export type ToPage =
 export type FromStudent =
   | { readonly type: 'state'; readonly state: StudentState }
   | { readonly type: 'fetch'; readonly file: string }
-  | ({ readonly type: 'part' } & Part)
+  | ({ readonly type: 'part' } & MessagePart)
 
 export type ToStudent =
   | ToPage
@@ -94,28 +94,28 @@ export type ToStudent =
       readonly token: string
     }
   | { readonly type: 'board'; readonly board: Board }
-  | { readonly type: 'note'; readonly note: Note }
+  | { readonly type: 'note'; readonly note: TeacherNote }
   | { readonly type: 'stored'; readonly result: string }
   | ({ readonly type: 'request' } & FileRequest)
-  | ({ readonly type: 'part' } & Part)
+  | ({ readonly type: 'part' } & MessagePart)
 
 export type FromTeacher =
-  | ({ readonly type: 'policy' } & Policy)
-  | { readonly type: 'note'; readonly student: string; readonly note: Note }
+  | ({ readonly type: 'policy' } & ClassPolicy)
+  | { readonly type: 'note'; readonly student: string; readonly note: TeacherNote }
   | { readonly type: 'board'; readonly board: Board }
   | { readonly type: 'stored'; readonly student: string; readonly result: string }
   | ({ readonly type: 'request'; readonly student: string } & FileRequest)
-  | ({ readonly type: 'part' } & Part)
+  | ({ readonly type: 'part' } & MessagePart)
 
 export type ToTeacher =
   | ToPage
   | ({ readonly type: 'welcome' } & ClassInfo)
   /** The students that changed. After `welcome`, the first such message has all that the relay has. */
   | { readonly type: 'students'; readonly students: readonly Student[] }
-  | ({ readonly type: 'part' } & Part)
+  | ({ readonly type: 'part' } & MessagePart)
 
 type Validators<Message extends { readonly type: string }> = {
-  readonly [Type in Message['type']]: ChecksOf<Omit<Extract<Message, { type: Type }>, 'type'>>
+  readonly [Type in Message['type']]: FieldChecks<Omit<Extract<Message, { type: Type }>, 'type'>>
 }
 
 /** Returns a function that validates parsed JSON. Its result is undefined for an invalid message. */

@@ -1,11 +1,11 @@
 // Files travel in parts, so that the relay needs no large message, and never holds a student's file.
 import { PART_LENGTH, PARTS_MAX } from './limits'
-import type { Part } from './messages'
+import type { MessagePart } from './messages'
 
 export const fitsInParts = (text: string): boolean => text.length <= PART_LENGTH * PARTS_MAX
 
 /** A text that is too long becomes an empty file. */
-export function partsOf(file: string, text: string): readonly ({ type: 'part' } & Part)[] {
+export function partsOf(file: string, text: string): readonly ({ type: 'part' } & MessagePart)[] {
   const content = fitsInParts(text) ? text : ''
   const length = Math.max(1, Math.ceil(content.length / PART_LENGTH))
   return Array.from({ length }, (_, index) => ({

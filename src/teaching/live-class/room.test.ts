@@ -9,10 +9,10 @@ import {
   STUCK_SECONDS,
   stepsOf,
 } from './room'
-import type { Place, Student } from './state'
+import type { StudentPlace, Student } from './state'
 
-function student(id: string, changes: Partial<Place>, { needsHelp = false, isOnline = true } = {}) {
-  const place: Place = {
+function student(id: string, changes: Partial<StudentPlace>, { needsHelp = false, isOnline = true } = {}) {
+  const place: StudentPlace = {
     lesson: { id: 'quorum', title: 'Quorum' },
     step: 0,
     stepCount: 3,

@@ -1,8 +1,8 @@
 // The teacher's record of the students, and what the page derives from it.
 import { boolean, fields, optional } from '#engine/lab/commands/checks'
 import { ROSTER_MAX } from './limits'
-import type { Policy } from './messages'
-import { identifier, list, type Place, type Poll, type Student, student } from './state'
+import type { ClassPolicy } from './messages'
+import { identifier, list, type StudentPlace, type Poll, type Student, student } from './state'
 
 /** A student who has worked on one step for this long counts as stuck. */
 export const STUCK_SECONDS = 180
@@ -55,7 +55,7 @@ export function withStudents(room: Room, changed: readonly Student[]): Room {
   return { ...room, joined, students: [...byId.values()], removed: room.removed.slice(-ROSTER_MAX) }
 }
 
-export function policyOf({ students, removed, isClosed }: Room): Policy {
+export function policyOf({ students, removed, isClosed }: Room): ClassPolicy {
   return { removed, members: isClosed ? students.map(({ id }) => id) : undefined }
 }
 
@@ -73,9 +73,9 @@ export function countVotes({ students }: Room, poll: Poll): readonly number[] {
 /** In the order in which the room lists them. */
 const conditions = ['needsHelp', 'stuck', 'fine', 'offline'] as const
 
-export type Condition = (typeof conditions)[number]
+export type RoomCondition = (typeof conditions)[number]
 
-export function conditionOf({ isOnline, state: { needsHelp, place } }: Student): Condition {
+export function conditionOf({ isOnline, state: { needsHelp, place } }: Student): RoomCondition {
   if (!isOnline) return 'offline'
   if (needsHelp) return 'needsHelp'
   // An exam reports no goals, and takes long by design.
@@ -108,17 +108,17 @@ function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): readonly 
 const placesIn = (room: Room) => onlineIn(room).flatMap(({ state }) => state.place ?? [])
 
 /** The places of the connected students, by lesson. */
-export const lessonsIn = (room: Room): readonly Group<Place>[] =>
+export const lessonsIn = (room: Room): readonly Group<StudentPlace>[] =>
   groupsOf(placesIn(room), ({ lesson }) => lesson.id)
 
 /** How many of the places are at each step, in the order of the steps. */
-export const stepsOf = (places: readonly Place[]) =>
+export const stepsOf = (places: readonly StudentPlace[]) =>
   groupsOf(places, ({ step }) => String(step))
     .map(({ items }) => ({ step: items[0].step, count: items.length }))
     .sort((a, b) => a.step - b.step)
 
 /** Undefined if no connected student has made a mistake in their open step. */
-export function commonMistakeIn(room: Room): Group<Place> | undefined {
+export function commonMistakeIn(room: Room): Group<StudentPlace> | undefined {
   const mistaken = placesIn(room).filter(({ mistake }) => mistake)
   return groupsOf(
     mistaken,

@@ -20,9 +20,9 @@ import {
 } from './limits'
 
 /** A validator for each field of `T`. */
-export type ChecksOf<T> = { readonly [Field in keyof T]-?: Check }
+export type FieldChecks<T> = { readonly [Field in keyof T]-?: Check }
 
-export const shape = <T>(checks: ChecksOf<T>): Check => fields(checks)
+export const shape = <T>(checks: FieldChecks<T>): Check => fields(checks)
 
 export const text =
   (lengthMax: number): Check =>
@@ -62,7 +62,7 @@ interface MadeMistake {
 }
 
 /** The step that a student has open. */
-export interface Place {
+export interface StudentPlace {
   readonly lesson: LessonName
   /** From 0. */
   readonly step: number
@@ -97,10 +97,10 @@ export interface StudentState {
   readonly finished?: readonly LessonName[]
   readonly vote?: Vote | undefined
   /** Undefined if no lesson is open. */
-  readonly place?: Place | undefined
+  readonly place?: StudentPlace | undefined
 }
 
-const place = shape<Place>({
+const place = shape<StudentPlace>({
   lesson: lessonName,
   step: count,
   stepCount: count,
@@ -153,7 +153,7 @@ export interface Poll {
 }
 
 /** Where the teacher has last brought the class. A student's page fetches the file of that id. */
-export interface Destination {
+export interface ClassDestination {
   readonly id: string
   readonly title: string
 }
@@ -161,7 +161,7 @@ export interface Destination {
 /** What every student's page shows. A missing field isn't on offer. */
 export interface Board {
   readonly poll?: Poll | undefined
-  readonly destination?: Destination | undefined
+  readonly destination?: ClassDestination | undefined
 }
 
 const poll = shape<Poll>({
@@ -177,14 +177,14 @@ const poll = shape<Poll>({
 
 export const board = shape<Board>({
   poll: optional(poll),
-  destination: optional(shape<Destination>({ id: identifier, title })),
+  destination: optional(shape<ClassDestination>({ id: identifier, title })),
 })
 
 /** What the teacher's page sends to one student. */
-export interface Note {
+export interface TeacherNote {
   readonly alias: string
   /** Set when the teacher clears the student's request for help. */
   readonly endsHelp: boolean
 }
 
-export const note = shape<Note>({ alias: identifier, endsHelp: boolean })
+export const note = shape<TeacherNote>({ alias: identifier, endsHelp: boolean })

@@ -1,29 +1,29 @@
 // A student's end of the class, in the light page and in the playground.
 import { createStore } from 'zustand/vanilla'
 import { jsonEqual } from '#engine/std/json-equal'
-import { Link, type LinkStatus, type OpenSocket } from './link'
-import type { Membership } from './membership'
+import { RelayLink, type LinkStatus, type OpenSocket } from './link'
+import type { StudentMembership } from './membership'
 import {
   asToStudent,
   type FileRequest,
   type FromStudent,
-  type Part,
+  type MessagePart,
   PROTOCOL_VERSION,
   type ToStudent,
 } from './messages'
 import { partsOf } from './parts'
-import type { Board, Place } from './state'
+import type { Board, StudentPlace } from './state'
 
 export interface StudentView {
   readonly status: LinkStatus
-  readonly membership: Membership
+  readonly membership: StudentMembership
   readonly board: Board
   /** The student's name on the projector. Undefined until the teacher's page has sent it. */
   readonly alias?: string
 }
 
 /** What only a page with a cluster can do. */
-export interface Playground {
+export interface ClusterPage {
   /** Returns the text of the student's run, or `''` if the page has none. */
   readFile(): Promise<string>
   /** Opens the file of a destination. */
@@ -34,19 +34,19 @@ export interface Playground {
 
 interface Options {
   readonly openSocket: OpenSocket
-  readonly membership: Membership
+  readonly membership: StudentMembership
   /** The same for all students of one browser. */
   readonly browser?: string
-  save(membership: Membership): void
-  readonly playground?: Playground
+  save(membership: StudentMembership): void
+  readonly playground?: ClusterPage
 }
 
 export class StudentClient {
   readonly store
   readonly #options: Options
-  readonly #link: Link<ToStudent, FromStudent>
+  readonly #link: RelayLink<ToStudent, FromStudent>
   readonly #results = new Map<string, { readonly text: string; onStored(): void }>()
-  #place: Place | undefined
+  #place: StudentPlace | undefined
   /** The destination that this connection has requested, with the parts that have arrived. */
   #download: { readonly file: string; readonly texts: string[] } | undefined
   /** The destination that the page has begun to open. */
@@ -56,7 +56,7 @@ export class StudentClient {
     const { openSocket, membership } = options
     this.#options = options
     this.store = createStore<StudentView>(() => ({ status: 'connecting', membership, board: {} }))
-    this.#link = new Link({
+    this.#link = new RelayLink({
       openSocket,
       hello: () => {
         const { seat, code, key } = this.store.getState().membership
@@ -82,7 +82,7 @@ export class StudentClient {
   }
 
   /** Saves the changes first, so that they reach the teacher after a lost connection too. */
-  update(changes: Partial<Membership>): void {
+  update(changes: Partial<StudentMembership>): void {
     const membership = { ...this.store.getState().membership, ...changes }
     this.#options.save(membership)
     this.store.setState({ membership })
@@ -96,7 +96,7 @@ export class StudentClient {
     if (poll && !poll.isClosed) this.update({ vote: { poll: poll.id, choice, from } })
   }
 
-  report(place: Place | undefined): void {
+  report(place: StudentPlace | undefined): void {
     if (jsonEqual(place, this.#place)) return
     this.#place = place
     this.#sendState()
@@ -147,7 +147,7 @@ export class StudentClient {
     this.#link.send({ type: 'fetch', file })
   }
 
-  async #addPart({ file, text, isLast }: Part): Promise<void> {
+  async #addPart({ file, text, isLast }: MessagePart): Promise<void> {
     if (this.#download?.file !== file) return
     this.#download.texts.push(text)
     if (!isLast) return

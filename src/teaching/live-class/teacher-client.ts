@@ -2,12 +2,12 @@
 import { createStore } from 'zustand/vanilla'
 import { jsonEqual } from '#engine/std/json-equal'
 import { randomCode } from './code'
-import { Link, type LinkStatus, type OpenSocket } from './link'
+import { RelayLink, type LinkStatus, type OpenSocket } from './link'
 import {
   asToTeacher,
   type ClassInfo,
   type FromTeacher,
-  type Part,
+  type MessagePart,
   PROTOCOL_VERSION,
   type ToTeacher,
 } from './messages'
@@ -47,13 +47,13 @@ export class TeacherClient {
     board: {},
   }))
   readonly #options: Options
-  readonly #link: Link<ToTeacher, FromTeacher>
+  readonly #link: RelayLink<ToTeacher, FromTeacher>
   readonly #uploads = new Map<string, Upload>()
   #destinationText = ''
 
   constructor(options: Options) {
     this.#options = options
-    this.#link = new Link({
+    this.#link = new RelayLink({
       openSocket: options.openSocket,
       hello: () => ({ type: 'teach', version: PROTOCOL_VERSION, secret: options.secret }),
       validate: asToTeacher,
@@ -171,7 +171,7 @@ export class TeacherClient {
     this.#link.send({ type: 'board', board })
   }
 
-  #addPart({ file, text, isLast }: Part): void {
+  #addPart({ file, text, isLast }: MessagePart): void {
     const upload = this.#uploads.get(file)
     if (!upload) return
     const end = () => this.#endUploads((other) => other === upload)

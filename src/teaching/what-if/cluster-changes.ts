@@ -1,5 +1,5 @@
 // Finds the inputs of a run that can make a report out of date. An unknown input counts as a change.
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 
 /** The lab commands for the clock, the visitors, the browser and the files on the user's computer. */
 const harmlessCommands: ReadonlySet<string> = new Set([
@@ -20,7 +20,7 @@ const readingKubectl =
   /^(kubectl|k)( -n \S+)? (api-resources|cluster-info|describe|diff|events|explain|get|logs|top|version)( |$)/
 const readingHelm = /^helm (get|history|list|ls|search|show|status|template)( |$)/
 
-export function changesCluster(input: Input): boolean {
+export function changesCluster(input: RunInput): boolean {
   if ('request' in input) return true
   if ('command' in input) {
     const { command } = input

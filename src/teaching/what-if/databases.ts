@@ -1,6 +1,6 @@
 // What a trial records about a database, and about the loss of its data.
 
-export interface Store {
+export interface DataStore {
   /** `NAMESPACE/KIND/NAME` */
   readonly workload: string
   readonly role: 'database' | 'broker' | 'cache'

@@ -1,16 +1,16 @@
-import type { Pool } from './pool'
-import type { Experiment, Measurement, Row } from './report'
+import type { TrialPool } from './pool'
+import type { Experiment, TrialMeasurement, ReportRow } from './report'
 import type { Trial } from './trial'
 
 /** Orders outcomes as `--max-outage` does. */
-function harmOf({ outcome }: Measurement): number {
+function harmOf({ outcome }: TrialMeasurement): number {
   const { finished, recovered, lostData, outageSeconds, servicesDown } = outcome
   if (!finished || !recovered || lostData.length > 0) return Infinity
   return Math.max(outageSeconds, ...Object.values(servicesDown))
 }
 
 /** Runs an experiment with each of its placements. The worse outcome counts. Rejects like the pool. */
-export async function measureRow(pool: Pool, trial: Trial<'measure'>): Promise<Row> {
+export async function measureRow(pool: TrialPool, trial: Trial<'measure'>): Promise<ReportRow> {
   const run = async (experiment: Experiment) => ({
     experiment,
     outcome: await pool.run<'measure'>({ ...trial, experiment }),

@@ -1,12 +1,12 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { Pool, trialTimeoutMs } from './pool'
+import { TrialPool, trialTimeoutMs } from './pool'
 import type { Trial, TrialReply } from './trial'
 
 afterEach(() => vi.useRealTimers())
 
 function fakePool(size: number) {
   const workers: { reply?: (reply: TrialReply) => void; isClosed?: true }[] = []
-  const pool = new Pool(() => {
+  const pool = new TrialPool(() => {
     const worker: (typeof workers)[number] = {}
     workers.push(worker)
     return {

@@ -12,7 +12,7 @@ export class TrialError extends Error {}
  * Runs trials in the order of their arrival. A worker is used again, because its compiled code makes
  * the next trial several times faster.
  */
-export class Pool {
+export class TrialPool {
   readonly #startWorker: () => TrialWorker
   readonly #size: number
   readonly #idle: TrialWorker[] = []

@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine/api/object'
 import type { LabCommand } from '#engine/lab/commands/commands'
 import type { RunHistory } from '#engine/lab/runs/run'
 import type { TrafficState } from '#engine/lab/state'
-import type { DataLoss, Store } from './databases'
+import type { DataLoss, DataStore } from './databases'
 
 export const experimentKinds = [
   'power-off',
@@ -26,13 +26,13 @@ export const recoverySeconds = 15
 export const barSeconds = 5
 
 /** What each visitor requests. */
-export type Visit = Pick<TrafficState, 'from' | 'url' | 'otherUrls'>
+export type VisitTarget = Pick<TrafficState, 'from' | 'url' | 'otherUrls'>
 
 /** `NAMESPACE/KIND/NAME`. */
 export type WorkloadId = string
 
 /** An object as its user applies it. */
-export interface Manifest {
+export interface ReportManifest {
   readonly object: KubeObject
   /** The field manager of a server-side apply, such as `helm`. Undefined for a client-side one. */
   readonly manager: string | undefined
@@ -46,8 +46,8 @@ export interface TestedWorkload {
   readonly name: string
   readonly object: KubeObject | undefined
   /** Undefined if a controller or an operator wrote it. */
-  readonly manifest: Manifest | undefined
-  readonly autoscaler: Manifest | undefined
+  readonly manifest: ReportManifest | undefined
+  readonly autoscaler: ReportManifest | undefined
   readonly pods: readonly { readonly name: string; readonly node: string }[]
   /** Whether visits wait for it, call it without waiting, or never reach it. */
   readonly use: 'required' | 'optional' | 'unused'
@@ -133,7 +133,7 @@ export interface Finding {
   readonly loss?: DataLoss
 }
 
-export interface Outcome {
+export interface VisitOutcome {
   readonly sent: number
   readonly failed: number
   /** The visits that succeeded, but only after `slowVisitSeconds`. */
@@ -178,37 +178,37 @@ export type ChangeKind =
   | 'surge'
 
 /** A change of the manifest of one workload, or of its autoscaler. */
-export interface Change {
+export interface ManifestChange {
   readonly workload: WorkloadId
   readonly kind: ChangeKind
   /** The new number of replicas, or the port on which the workload serves. */
   readonly value?: number
 }
 
-export interface Row {
+export interface ReportRow {
   readonly experiment: Experiment
   /** Undefined until the experiment has ended, and if it has an `error`. */
-  readonly outcome?: Outcome | undefined
+  readonly outcome?: VisitOutcome | undefined
   /** Why the experiment has no outcome. */
   readonly error?: string | undefined
   /** The placement with the milder outcome. Undefined if only one was tried. */
-  readonly milder?: Measurement
+  readonly milder?: TrialMeasurement
 }
 
-export interface Measurement {
+export interface TrialMeasurement {
   readonly experiment: Experiment
-  readonly outcome: Outcome
+  readonly outcome: VisitOutcome
 }
 
 /** A finding, with the experiment that made it. */
-export type Evidence = Finding & Measurement
+export type FindingEvidence = Finding & TrialMeasurement
 
 /** Changes that helped when a weak spot's worst failure was repeated with them. */
 export interface Fix {
-  readonly changes: readonly Change[]
-  readonly after: Measurement
+  readonly changes: readonly ManifestChange[]
+  readonly after: TrialMeasurement
   /** The other failures of the workload that got worse, with all fixes in place. */
-  readonly worse: readonly Evidence[]
+  readonly worse: readonly FindingEvidence[]
 }
 
 /** The related flaws of one workload. */
@@ -217,20 +217,20 @@ export interface WeakSpot {
   readonly key: string
   readonly workload: TestedWorkload
   /** The worst first. */
-  readonly evidence: readonly [Evidence, ...Evidence[]]
+  readonly evidence: readonly [FindingEvidence, ...FindingEvidence[]]
   readonly fix?: Fix | undefined
 }
 
 export interface Report {
   readonly phase: 'experiments' | 'fixes' | 'done'
-  readonly visit: Visit
+  readonly visit: VisitTarget
   /** The run up to the instant before each fault. */
   readonly start: RunHistory
   readonly workloads: readonly TestedWorkload[]
   readonly workerCount: number
   readonly untested: readonly Untested[]
-  readonly stores: readonly Store[]
-  readonly rows: readonly Row[]
+  readonly stores: readonly DataStore[]
+  readonly rows: readonly ReportRow[]
   /** The worst first. */
   readonly weakSpots: readonly WeakSpot[]
   /** The weak spots with all fixes in place. Undefined unless that was measured. */
@@ -240,7 +240,7 @@ export interface Report {
   readonly notes: readonly string[]
 }
 
-export const placementsOf = (row: Row): readonly Row[] => (row.milder ? [row, row.milder] : [row])
+export const placementsOf = (row: ReportRow): readonly ReportRow[] => (row.milder ? [row, row.milder] : [row])
 
 export const nameOf = (id: WorkloadId): string => id.slice(id.lastIndexOf('/') + 1)
 

@@ -8,8 +8,8 @@ import { groupBy } from '#engine/std/group-by'
 import { jsonEqual } from '#engine/std/json-equal'
 import { measureFixes } from './fixes/measure-fixes'
 import { measureRow } from './measure-row'
-import { type Pool, TrialError } from './pool'
-import { type Experiment, type ExperimentKind, isNamed, type Report, type Row } from './report'
+import { type TrialPool, TrialError } from './pool'
+import { type Experiment, type ExperimentKind, isNamed, type Report, type ReportRow } from './report'
 import type { Shortcut } from './shortcut'
 import type { NoReport, Survey, Trial } from './trial'
 import { findWeakSpots } from './weak-spots'
@@ -42,7 +42,7 @@ const sampleSizes: { readonly [kind in ExperimentKind]: number } = {
 }
 
 /** Closing the pool cancels the work. The result then has the rows that were finished. */
-export async function runReport(pool: Pool, options: ReportOptions): Promise<Report | NoReport> {
+export async function runReport(pool: TrialPool, options: ReportOptions): Promise<Report | NoReport> {
   const { spec, only = [], dropped = [], onChange } = options
   const survey = await surveyCurrentApp(pool, options)
   if ('refusal' in survey) return survey
@@ -75,7 +75,7 @@ export async function runReport(pool: Pool, options: ReportOptions): Promise<Rep
     report = { ...report, ...change }
     onChange?.(report)
   }
-  const setRow = (row: Row) => {
+  const setRow = (row: ReportRow) => {
     const rows = report.rows.map((old) => (old.experiment.id === row.experiment.id ? row : old))
     update({ rows, weakSpots: findWeakSpots(rows, workloads) })
   }
@@ -104,7 +104,7 @@ export async function runReport(pool: Pool, options: ReportOptions): Promise<Rep
 }
 
 /** The page's visitors keep their address after its app is deleted. The front door then replaces it. */
-async function surveyCurrentApp(pool: Pool, options: ReportOptions): Promise<Survey | NoReport> {
+async function surveyCurrentApp(pool: TrialPool, options: ReportOptions): Promise<Survey | NoReport> {
   const { visit } = options
   const first = await surveyApp(pool, options)
   if (typeof visit !== 'object' || !('refusal' in first) || !first.isUnknownAddress) return first
@@ -115,7 +115,7 @@ async function surveyCurrentApp(pool: Pool, options: ReportOptions): Promise<Sur
 }
 
 async function surveyApp(
-  pool: Pool,
+  pool: TrialPool,
   { spec, past, shortcut, visit }: ReportOptions,
 ): Promise<Survey | NoReport> {
   try {

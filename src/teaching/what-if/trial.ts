@@ -2,7 +2,7 @@
 import type { DirectoryFile } from '#engine/lab/inspections/charts'
 import type { RunHistory } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
-import type { Experiment, Measurement, Outcome, Report, Visit, WorkloadId } from './report'
+import type { Experiment, TrialMeasurement, VisitOutcome, Report, VisitTarget, WorkloadId } from './report'
 
 export interface AppFiles {
   /** The directories to create on the user's computer. */
@@ -46,7 +46,7 @@ export interface NoReport {
 
 export interface SurveyOptions {
   /** A URL, or undefined for the app's front door. */
-  readonly visit: Visit | string | undefined
+  readonly visit: VisitTarget | string | undefined
   /** Command lines that change the app first. */
   readonly lines?: readonly string[]
 }
@@ -58,11 +58,11 @@ export interface MeasureOptions extends Pick<Survey, 'visit' | 'workloads' | 'st
 interface Trials {
   install: [AppFiles, Installation | NoReport]
   survey: [SurveyOptions, Survey | NoReport]
-  measure: [MeasureOptions, Outcome]
+  measure: [MeasureOptions, VisitOutcome]
   /** Surveys a changed app, and lets a workload have an experiment's failure again. */
   repeat: [
     SurveyOptions & { readonly experiment: Experiment; readonly workload: WorkloadId },
-    (Measurement & { readonly survey: Survey }) | NoReport,
+    (TrialMeasurement & { readonly survey: Survey }) | NoReport,
   ]
 }
 

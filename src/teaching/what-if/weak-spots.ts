@@ -1,12 +1,12 @@
 // Groups the findings of all experiments into weak spots, and ranks them.
 import { groupBy } from '#engine/std/group-by'
 import {
-  type Evidence,
+  type FindingEvidence,
   type Experiment,
   type Finding,
   type Flaw,
   placementsOf,
-  type Row,
+  type ReportRow,
   type TestedWorkload,
   type WeakSpot,
 } from './report'
@@ -40,7 +40,7 @@ export const needsRepair = ({ kind, losesQuorum = false }: Experiment): boolean 
   kind === 'bad-image' || losesQuorum
 
 /** An outage that needs a repair always lasts, so it leads only if there is no other. */
-function compareEvidence(a: Evidence, b: Evidence): number {
+function compareEvidence(a: FindingEvidence, b: FindingEvidence): number {
   return (
     Number(needsRepair(a.experiment)) - Number(needsRepair(b.experiment)) ||
     Number(a.flaw === 'early stop') - Number(b.flaw === 'early stop') ||
@@ -49,7 +49,7 @@ function compareEvidence(a: Evidence, b: Evidence): number {
   )
 }
 
-export function evidenceIn(rows: readonly Row[]): readonly Evidence[] {
+export function evidenceIn(rows: readonly ReportRow[]): readonly FindingEvidence[] {
   return rows
     .flatMap(placementsOf)
     .flatMap(
@@ -61,7 +61,7 @@ export function evidenceIn(rows: readonly Row[]): readonly Evidence[] {
 
 /** Returns the worst first. An outage of a minor workload ranks below all others. */
 export function findWeakSpots(
-  rows: readonly Row[],
+  rows: readonly ReportRow[],
   workloads: readonly TestedWorkload[],
 ): readonly WeakSpot[] {
   const spots = [...groupBy(evidenceIn(rows), spotKeyOf)].flatMap<WeakSpot>(

@@ -11,7 +11,7 @@ import {
   phases,
   readyMachine,
   requestsByPhase,
-  type Visit,
+  type PageVisit,
   visits,
 } from './phase-bytes'
 import { startStaticHost } from './static-host'
@@ -29,7 +29,7 @@ const CPU_SLOWDOWN = sized(4, 1)
 const CPU_SLICE_MS = 5
 
 /** In an older build, the player is the page with `?embed`, and has no stories. */
-function visitsOf(dist: string): Record<'page' | 'player', Visit> {
+function visitsOf(dist: string): Record<'page' | 'player', PageVisit> {
   if (fs.existsSync(path.join(dist, 'player.html'))) return visits
   return { page: visits.page, player: { ...visits.player, address: '?embed' } }
 }
@@ -109,7 +109,7 @@ export async function slowVisit(context: Context): Promise<Measurement[]> {
   return results
 }
 
-async function timeSlowVisit({ browser, dist }: Context, { address }: Visit, use: Use) {
+async function timeSlowVisit({ browser, dist }: Context, { address }: PageVisit, use: Use) {
   const { origin, close } = await startStaticHost(dist, {
     bitsPerSecond: BITS_PER_SECOND,
     onRequest: () => sleep(ROUND_TRIP_MS),

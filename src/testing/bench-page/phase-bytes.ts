@@ -6,16 +6,16 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from '@playwright/test'
 import { type EngineScripts, findEngineScripts } from '../../tools/plugins/engine-scripts'
 import { firstVisitSettings, openBlankPage, runFirstPod } from './open-page'
-import { type FileRequest, startStaticHost } from './static-host'
+import { type HostedRequest, startStaticHost } from './static-host'
 
 /**
  * `picture` is all that a visit requests while the extras, or the whole engine, are withheld. `pod` adds them, and
  * what the engine requests until a first pod is Ready. `idle` adds what follows without a click.
  */
 export const phases = ['picture', 'pod', 'idle'] as const
-export type Phase = (typeof phases)[number]
+export type LoadPhase = (typeof phases)[number]
 
-export interface Visit {
+export interface PageVisit {
   readonly address: string
   /** The engine's script that is withheld at first. The worker's withholds the extras too. */
   readonly withheld: keyof EngineScripts
@@ -40,7 +40,7 @@ export const visits = {
     first: '.player-stage [data-testid="pod"]',
     last: '[data-step]',
   },
-} satisfies Record<string, Visit>
+} satisfies Record<string, PageVisit>
 
 /** A phase ends after this time without a request. A busy computer may therefore count too little. */
 const QUIET_MS = 500
@@ -50,15 +50,15 @@ function engineScriptsIn(dist: string): EngineScripts {
   return findEngineScripts(files, (file) => fs.readFileSync(path.join(dist, file), 'utf8'))
 }
 
-export const kilobytesOf = (requests: readonly FileRequest[]): number =>
+export const kilobytesOf = (requests: readonly HostedRequest[]): number =>
   Math.round(requests.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0) / 1000)
 
 /** Returns the requests from the start of the visit to the end of each phase. */
 export async function requestsByPhase(
   { browser, dist }: { readonly browser: Browser; readonly dist: string },
-  visit: Visit,
-): Promise<Record<Phase, readonly FileRequest[]>> {
-  const requests: FileRequest[] = []
+  visit: PageVisit,
+): Promise<Record<LoadPhase, readonly HostedRequest[]>> {
+  const requests: HostedRequest[] = []
   const scripts = engineScriptsIn(dist)
   const withheld = [...scripts[visit.withheld], ...scripts.extras]
   const engine = new EventEmitter()
@@ -99,9 +99,9 @@ export async function requestsByPhase(
 }
 
 function engineRequests(
-  requests: readonly FileRequest[],
+  requests: readonly HostedRequest[],
   scripts: readonly string[],
-): readonly FileRequest[] {
+): readonly HostedRequest[] {
   const files = new Set(scripts)
   for (const { file, referrer } of requests) {
     if (file.includes('engine.worker-') || files.has(referrer)) files.add(file)

@@ -8,7 +8,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 
-export interface FileRequest {
+export interface HostedRequest {
   readonly file: string
   /** The file that requested this one. Empty for the page itself. */
   readonly referrer: string
@@ -19,7 +19,7 @@ interface Options {
   /** The bandwidth that all responses share. Undefined for no limit. */
   readonly bitsPerSecond?: number
   /** Called for each request. The response waits for the promise, if there is one. */
-  onRequest(request: FileRequest): Promise<unknown> | undefined
+  onRequest(request: HostedRequest): Promise<unknown> | undefined
 }
 
 const CHUNK_BYTES = 16_384

@@ -4,8 +4,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { WebSocket } from 'ws'
-import { Admission } from '#hosts/command/class/admission'
-import { Credentials } from '#hosts/command/class/credentials'
+import { ClassAdmission } from '#hosts/command/class/admission'
+import { ClassCredentials } from '#hosts/command/class/credentials'
 import { acceptSockets } from '#hosts/command/class/sockets'
 import { RELAY_PATH } from '#teaching/live-class/messages'
 import { countVotes } from '#teaching/live-class/room'
@@ -19,10 +19,10 @@ const ROUND_COUNT = sized(6, 1)
 const ROUND_MS = 2000
 
 export async function classLoad(): Promise<Measurement[]> {
-  const credentials = new Credentials()
+  const credentials = new ClassCredentials()
   const { code, secret } = credentials
   const server = createServer().listen(0, '127.0.0.1')
-  acceptSockets(server, new Admission(credentials, () => ({ localUrl: '', networkUrls: [] })))
+  acceptSockets(server, new ClassAdmission(credentials, () => ({ localUrl: '', networkUrls: [] })))
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   const openSocket = () => new WebSocket(`ws://127.0.0.1:${port}/${RELAY_PATH}`)

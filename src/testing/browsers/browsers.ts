@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { openChromium } from './chromium'
-import type { Driver } from './driver'
+import type { BrowserDriver } from './driver'
 import { openFirefox } from './firefox'
 import { openWebKit } from './webkit'
 
@@ -12,7 +12,7 @@ export interface BrowserKind {
   readonly executables: readonly string[]
   /** The Debian packages that provide the browser, separated by spaces. */
   readonly packages: string
-  open(executable: string): Promise<Driver>
+  open(executable: string): Promise<BrowserDriver>
 }
 
 export const browsers: readonly BrowserKind[] = [

@@ -1,8 +1,8 @@
 import { chromium } from '@playwright/test'
-import { type Driver, viewport } from './driver'
+import { type BrowserDriver, viewport } from './driver'
 
 /** Drives Chromium through Playwright. */
-export async function openChromium(executablePath: string): Promise<Driver> {
+export async function openChromium(executablePath: string): Promise<BrowserDriver> {
   const args = ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']
   const browser = await chromium.launch({ executablePath, args })
   const page = await browser.newPage({ viewport })

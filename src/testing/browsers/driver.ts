@@ -1,5 +1,5 @@
 /** The little that a journey needs of a browser with one tab. Make one call at a time. */
-export interface Driver {
+export interface BrowserDriver {
   /** Resolves when the page has loaded. */
   goto(url: string): Promise<void>
   reload(): Promise<void>

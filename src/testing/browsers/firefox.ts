@@ -5,7 +5,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import { startBrowserProcess } from './browser-process'
-import { clickActions, type Driver, keyActions, viewport } from './driver'
+import { clickActions, type BrowserDriver, keyActions, viewport } from './driver'
 
 /** Firefox turns its updates and telemetry off under BiDi. Without DNS it can reach only loopback. */
 const settings = {
@@ -25,7 +25,7 @@ interface Result {
   readonly data: string
 }
 
-export async function openFirefox(executable: string): Promise<Driver> {
+export async function openFirefox(executable: string): Promise<BrowserDriver> {
   const { port, stop } = await startBrowserProcess((home, bidiPort) => {
     const lines = Object.entries(settings).map(
       ([name, value]) => `user_pref(${JSON.stringify(name)}, ${JSON.stringify(value)});\n`,

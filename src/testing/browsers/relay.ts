@@ -10,7 +10,7 @@ import type { ReplayResult, ReplayTask } from './task'
  * An HTTP server on a free loopback port, which a browser long-polls for tasks and posts its
  * results to.
  */
-export interface Relay {
+export interface BrowserRelay {
   readonly url: string
   play(task: ReplayTask): Promise<ReplayResult>
   close(): void
@@ -44,7 +44,7 @@ function readBuiltScripts(dist: string): Files {
   )
 }
 
-export async function openRelay(dist: string): Promise<Relay> {
+export async function openRelay(dist: string): Promise<BrowserRelay> {
   const scripts = readBuiltScripts(dist)
   const workerUrl = Object.keys(scripts).find((url) => url.includes('/engine.worker-')) ?? ''
   const files: Files = {

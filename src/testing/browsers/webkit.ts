@@ -1,6 +1,6 @@
 // Drives WebKitGTK's MiniBrowser through WebDriver, on a virtual display. It has Safari's engine.
 import { startBrowserProcess } from './browser-process'
-import { clickActions, type Driver, keyActions, viewport } from './driver'
+import { clickActions, type BrowserDriver, keyActions, viewport } from './driver'
 
 /**
  * Without a GPU, the GTK port's compositor thread sometimes crashes. Safari has another compositor.
@@ -10,7 +10,7 @@ const args = ['--automation', '--features=-AcceleratedCompositing,-ForceComposit
 const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { args } } }
 
 /** `executable` is `WebKitWebDriver`. */
-export async function openWebKit(executable: string): Promise<Driver> {
+export async function openWebKit(executable: string): Promise<BrowserDriver> {
   const display = ['xvfb-run', '--auto-servernum', '--server-args=-screen 0 1440x1000x24']
   const { port, stop } = await startBrowserProcess((_home, driverPort) => [
     ...display,

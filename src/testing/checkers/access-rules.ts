@@ -1,6 +1,6 @@
 import { masterNames } from '#engine/cluster/addresses'
 import type { Cluster } from '#engine/cluster/cluster'
-import type { Refusal } from '#engine/control-plane/apiserver/request-server'
+import type { RequestRefusal } from '#engine/control-plane/apiserver/request-server'
 import type { ApiServerInspection } from '#engine/control-plane/apiserver/server'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 
@@ -12,9 +12,9 @@ export class AccessChecker {
   isEnabled = true
   readonly #cluster: Cluster
   readonly #masters: readonly string[]
-  readonly #seen = new WeakSet<Refusal>()
+  readonly #seen = new WeakSet<RequestRefusal>()
   /** The API servers whose `refusals` are known, so that `inspect()` runs once for each. */
-  readonly #refusals = new WeakMap<object, readonly Refusal[]>()
+  readonly #refusals = new WeakMap<object, readonly RequestRefusal[]>()
   /** Before that, kubeadm may still be creating the bindings. */
   #hasBeenReady = false
 
@@ -43,7 +43,7 @@ export class AccessChecker {
     return undefined
   }
 
-  #refusalsAt(master: string): readonly Refusal[] {
+  #refusalsAt(master: string): readonly RequestRefusal[] {
     const program = this.#cluster.sim.machine(master)?.process('kube-apiserver')?.program
     if (!program) return []
     const known = this.#refusals.get(program)

@@ -1,8 +1,8 @@
-import type { KeyValue, WatchEvent } from '#engine/control-plane/etcd/client'
+import type { KeyValue, EtcdEvent } from '#engine/control-plane/etcd/client'
 import { isEqual } from './equal'
 import type { InvariantReporter } from './reporter'
 
-export type RevisionListener = (revision: number, events: readonly WatchEvent[]) => void
+export type RevisionListener = (revision: number, events: readonly EtcdEvent[]) => void
 
 /**
  * A watch of all keys on one etcd member. `next` is the revision that the watch must deliver next.
@@ -19,7 +19,7 @@ export interface HistoryStream {
  */
 export class EtcdHistory {
   readonly #reporter: InvariantReporter
-  readonly #revisions: (readonly WatchEvent[])[] = []
+  readonly #revisions: (readonly EtcdEvent[])[] = []
   readonly #state = new Map<string, KeyValue>()
   readonly #listeners: RevisionListener[] = []
   /**
@@ -48,7 +48,7 @@ export class EtcdHistory {
     this.#listeners.push(listener)
   }
 
-  at(revision: number): readonly WatchEvent[] {
+  at(revision: number): readonly EtcdEvent[] {
     return this.#revisions[revision - EtcdHistory.firstRevision] ?? []
   }
 
@@ -89,10 +89,10 @@ export class EtcdHistory {
    * Checks and records a batch of watch events from one member. The batch must consist of complete
    * revisions, up to and including `upTo`.
    */
-  addBatch(stream: HistoryStream, events: readonly WatchEvent[], upTo: number): void {
+  addBatch(stream: HistoryStream, events: readonly EtcdEvent[], upTo: number): void {
     let from = 0
     while (from < events.length) {
-      const revision = (events[from] as WatchEvent).kv.modRevision
+      const revision = (events[from] as EtcdEvent).kv.modRevision
       let to = from
       while (to < events.length && events[to]?.kv.modRevision === revision) to++
       this.#addRevision(stream, revision, events.slice(from, to))
@@ -112,7 +112,7 @@ export class EtcdHistory {
     this.#reporter.assert(revision < stream.next, 'M9', message)
   }
 
-  #addRevision(stream: HistoryStream, revision: number, events: readonly WatchEvent[]): void {
+  #addRevision(stream: HistoryStream, revision: number, events: readonly EtcdEvent[]): void {
     const { member, next } = stream
     const message = () => `${member} sent revision ${revision} instead of ${next}`
     this.#reporter.assert(revision === next, 'M8', message)
@@ -121,14 +121,14 @@ export class EtcdHistory {
     else this.#compare(member, revision, events)
   }
 
-  #compare(member: string, revision: number, events: readonly WatchEvent[]): void {
+  #compare(member: string, revision: number, events: readonly EtcdEvent[]): void {
     const recorded = this.at(revision)
     const same =
       recorded.length === events.length && recorded.every((e, i) => sameEvent(e, events[i]))
     this.#reporter.assert(same, 'R13', () => `${member} has a different history at ${revision}`)
   }
 
-  #append(revision: number, events: readonly WatchEvent[]): void {
+  #append(revision: number, events: readonly EtcdEvent[]): void {
     const message = () => `no member sent revisions ${this.revision + 1} to ${revision - 1}`
     this.#reporter.assert(revision === this.revision + 1, 'M8', message)
     for (const event of events) this.#applyEvent(event)
@@ -139,7 +139,7 @@ export class EtcdHistory {
     for (const listener of this.#listeners) listener(revision, events)
   }
 
-  #applyEvent({ type, kv, prevKv }: WatchEvent): void {
+  #applyEvent({ type, kv, prevKv }: EtcdEvent): void {
     const { key, modRevision } = kv
     const before = this.#state.get(key)
     const reportedPrevious = prevKv?.modRevision ?? 0
@@ -169,7 +169,7 @@ export class EtcdHistory {
   }
 }
 
-function sameEvent(a: WatchEvent, b: WatchEvent | undefined): boolean {
+function sameEvent(a: EtcdEvent, b: EtcdEvent | undefined): boolean {
   if (!b || a.type !== b.type || a.kv.key !== b.kv.key) return false
   const sameVersion = a.kv.version === b.kv.version && a.kv.createRevision === b.kv.createRevision
   return sameVersion && a.kv.lease === b.kv.lease && isEqual(a.kv.value, b.kv.value)

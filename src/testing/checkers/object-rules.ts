@@ -4,7 +4,7 @@ import type { Node, PersistentVolumeClaim, Pod, Service } from '#engine/api/gene
 import type { VolumeAttachment } from '#engine/api/generated/storage-v1'
 import { readyCondition } from '#engine/api/machinery/conditions'
 import { controllerOf, type KubeObject } from '#engine/api/object'
-import type { KeyValue, WatchEvent } from '#engine/control-plane/etcd/client'
+import type { KeyValue, EtcdEvent } from '#engine/control-plane/etcd/client'
 import { type Micros, seconds } from '#engine/sim/time'
 import { checkBinding } from './binding-rules'
 import { isEqual } from './equal'
@@ -67,7 +67,7 @@ export class ObjectRules {
     })
   }
 
-  #checkEvent(event: WatchEvent): void {
+  #checkEvent(event: EtcdEvent): void {
     const { key } = event.kv
     if (!key.startsWith('/registry/') || internalPrefixes.some((prefix) => key.startsWith(prefix)))
       return

@@ -4,7 +4,7 @@ import type { WatchEvent } from '#engine/client/request'
 import { apiServerPort } from '#engine/client/wire'
 import { administrator } from '#engine/cluster/outside'
 import { type ClientTls, EtcdClient } from '#engine/control-plane/etcd/client'
-import type { Process, ProcessEnv } from '#engine/sim/process'
+import type { MachineProcess, ProcessEnv } from '#engine/sim/process'
 import type { Simulation } from '#engine/sim/simulation'
 import { Future, type Task, wait } from '#engine/sim/task'
 import { type Micros, millis, seconds } from '#engine/sim/time'
@@ -22,7 +22,7 @@ export const observerName = 'observer'
  * Watches every etcd member and every API server separately, and feeds the checkers. It runs on its
  * own machine, which is not part of the cluster and is not a target of faults.
  */
-export class Observer implements Process {
+export class Observer implements MachineProcess {
   readonly env: ProcessEnv
   readonly #masters: readonly string[]
   readonly #watched: readonly ResourceRef[]
@@ -158,7 +158,7 @@ export class Observer implements Process {
 }
 
 /** Adds the observer's machine to a simulation and powers it on. */
-export function addObserver(sim: Simulation, factory: (env: ProcessEnv) => Process): void {
+export function addObserver(sim: Simulation, factory: (env: ProcessEnv) => MachineProcess): void {
   const machine = sim.addMachine({
     id: observerName,
     ip: '192.168.255.253',

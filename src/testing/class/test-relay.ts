@@ -4,13 +4,13 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import { expect, onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
-import { Admission } from '#hosts/command/class/admission'
-import { Credentials } from '#hosts/command/class/credentials'
+import { ClassAdmission } from '#hosts/command/class/admission'
+import { ClassCredentials } from '#hosts/command/class/credentials'
 import { acceptSockets } from '#hosts/command/class/sockets'
-import type { Membership } from '#teaching/live-class/membership'
+import type { StudentMembership } from '#teaching/live-class/membership'
 import { PROTOCOL_VERSION, RELAY_PATH } from '#teaching/live-class/messages'
 import type { Room } from '#teaching/live-class/room'
-import { type Playground, StudentClient } from '#teaching/live-class/student-client'
+import { type ClusterPage, StudentClient } from '#teaching/live-class/student-client'
 import { TeacherClient } from '#teaching/live-class/teacher-client'
 
 /** Polls until an assertion about `read` holds. The timeout only ends a test that hangs. */
@@ -51,10 +51,10 @@ export class RawPage {
 }
 
 export class TestRelay {
-  readonly credentials = new Credentials()
+  readonly credentials = new ClassCredentials()
   readonly connections = new Set<Socket>()
   /** What the browsers have stored. */
-  readonly memberships = new Map<string, Membership>()
+  readonly memberships = new Map<string, StudentMembership>()
   isKilled = false
   #room: string | undefined
   #server: Server | undefined
@@ -87,7 +87,7 @@ export class TestRelay {
     }
     this.isKilled = false
     const urls = { localUrl: `http://${this.host}`, networkUrls: [] }
-    const admission = new Admission(this.credentials, () => urls)
+    const admission = new ClassAdmission(this.credentials, () => urls)
     acceptSockets(this.#server.removeAllListeners('upgrade'), admission, this.#queuedBytesMax)
   }
 
@@ -128,7 +128,7 @@ export class TestRelay {
   }
 
   /** Loads a student's page, with the membership that an earlier one stored. */
-  loadStudent(name: string, playground?: Playground): StudentClient {
+  loadStudent(name: string, playground?: ClusterPage): StudentClient {
     const fresh = { code: this.credentials.code, key: `key of ${name}`, name }
     const client = new StudentClient({
       openSocket: this.openSocket,

@@ -5,7 +5,7 @@ import {
   hasSubresource,
   type JsonObject,
   resourceOf,
-  type Sample,
+  type ClientSample,
   samples,
   splitVersion,
 } from './samples'
@@ -31,7 +31,7 @@ type Method = (parameters: JsonObject, options?: unknown) => Promise<k8s.Kuberne
  * Returns the generated API client for a sample's group and version, such as `PolicyV1Api` for
  * `policy/v1`.
  */
-function apiOf({ apiVersion }: Sample): { readonly [method: string]: Method } {
+function apiOf({ apiVersion }: ClientSample): { readonly [method: string]: Method } {
   const { group, version } = splitVersion(apiVersion)
   const groupParts = (group || 'core').replace(/\.k8s\.io$/, '').split('.')
   const name = [...groupParts, version, 'api'].map((word) => word[0]?.toUpperCase() + word.slice(1))
@@ -45,7 +45,7 @@ function apiOf({ apiVersion }: Sample): { readonly [method: string]: Method } {
  * Returns a function that calls the generated methods of a sample's kind. For a Pod,
  * `call('replace', 'Status')` calls `replaceNamespacedPodStatus`.
  */
-function callerOf(sample: Sample) {
+function callerOf(sample: ClientSample) {
   const api = apiOf(sample)
   const isNamespaced = resourceOf(sample).namespaced
   const names = { name: sample.metadata.name, ...(isNamespaced && { namespace: 'default' }) }
@@ -55,7 +55,7 @@ function callerOf(sample: Sample) {
   }
 }
 
-function methodName(sample: Sample, verb: string, subresource = ''): string {
+function methodName(sample: ClientSample, verb: string, subresource = ''): string {
   const { namespaced } = resourceOf(sample)
   return `${verb}${namespaced ? 'Namespaced' : ''}${sample.kind}${subresource}`
 }

@@ -10,7 +10,7 @@ import {
   hasSubresource,
   type JsonObject,
   resourceOf,
-  type Sample,
+  type ClientSample,
   samples,
   splitVersion,
 } from './samples'
@@ -58,7 +58,7 @@ function omitGeneratedFields(value: unknown): unknown {
 }
 
 /** Normalizes an object's quantities and times, as decoding into Go types does. */
-function normalize(object: Sample): JsonObject {
+function normalize(object: ClientSample): JsonObject {
   const decoded = decodeBody({
     body: object,
     ...splitVersion(object.apiVersion),
@@ -83,7 +83,7 @@ async function sendInBothFormats(
   const binary = await client.send({
     method,
     path,
-    ...(object && { body: encodeProtobuf(normalize(object as Sample)) }),
+    ...(object && { body: encodeProtobuf(normalize(object as ClientSample)) }),
   })
   expect({ ...binary, object: omitGeneratedFields(binary.object) }).toEqual({
     ...text,

@@ -5,7 +5,7 @@ import { API_GROUPS, type ApiResource } from '#engine/api/machinery/discovery'
 
 export type JsonObject = { readonly [key: string]: unknown }
 
-export interface Sample extends JsonObject {
+export interface ClientSample extends JsonObject {
   readonly apiVersion: string
   readonly kind: string
   readonly metadata: JsonObject & { readonly name: string }
@@ -15,9 +15,9 @@ const file = path.join(import.meta.dirname, 'testdata/every-kind.yaml')
 
 /** A small valid object of every stored kind, paired with a name such as `apps/v1 Deployment`. */
 export const samples = [parseAllDocuments(readFileSync(file, 'utf8'))].flat().map((document) => {
-  const object = document.toJS() as Sample
+  const object = document.toJS() as ClientSample
   const name = object.metadata?.name ?? 'sample'
-  const sample: Sample = { ...object, metadata: { ...object.metadata, name } }
+  const sample: ClientSample = { ...object, metadata: { ...object.metadata, name } }
   return [`${sample.apiVersion} ${sample.kind}`, sample] as const
 })
 
@@ -27,7 +27,7 @@ export function splitVersion(apiVersion: string): { readonly group: string; vers
 }
 
 /** Returns the discovery entry of a sample's kind. Throws if the kind is not served. */
-export function resourceOf({ apiVersion, kind }: Sample): ApiResource {
+export function resourceOf({ apiVersion, kind }: ClientSample): ApiResource {
   const { group, version } = splitVersion(apiVersion)
   const versions = API_GROUPS.find(({ name }) => name === group)?.versions
   const found = versions?.find((apiGroupVersion) => apiGroupVersion.version === version)?.resources
@@ -40,13 +40,13 @@ export function resourceOf({ apiVersion, kind }: Sample): ApiResource {
  * Returns the collection path of a sample's kind, in the `default` namespace if the kind is
  * namespaced.
  */
-export function collectionOf(sample: Sample): string {
+export function collectionOf(sample: ClientSample): string {
   const { namespaced, name } = resourceOf(sample)
   const { apiVersion } = sample
   const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`
   return `${root}${namespaced ? '/namespaces/default' : ''}/${name}`
 }
 
-export function hasSubresource(sample: Sample, name: string): boolean {
+export function hasSubresource(sample: ClientSample, name: string): boolean {
   return resourceOf(sample).subresources?.some((subresource) => subresource.name === name) ?? false
 }

@@ -2,7 +2,7 @@ import { EtcdClient } from '#engine/control-plane/etcd/client'
 import type { MemberInspection } from '#engine/control-plane/etcd/inspection'
 import { type EtcdOptions, etcdServer } from '#engine/control-plane/etcd/server'
 import type { Machine } from '#engine/sim/machine'
-import type { Process, ProcessEnv } from '#engine/sim/process'
+import type { MachineProcess, ProcessEnv } from '#engine/sim/process'
 import { Simulation } from '#engine/sim/simulation'
 import type { Future, Task } from '#engine/sim/task'
 import { type Micros, micros, millis } from '#engine/sim/time'
@@ -49,7 +49,7 @@ export class EtcdCluster {
         bootMicros: millis(100),
         boot: (host) => {
           host.start('etcd', factory)
-          host.start('client', (e): Process => {
+          host.start('client', (e): MachineProcess => {
             env = e
             client = new EtcdClient(e, ['localhost'])
             return { start: () => undefined }

@@ -1,4 +1,4 @@
-import type { EtcdClient, KeyValue, WatchEvent } from '#engine/control-plane/etcd/client'
+import type { EtcdClient, KeyValue, EtcdEvent } from '#engine/control-plane/etcd/client'
 import { Channel, type Task, wait } from '#engine/sim/task'
 import { millis } from '#engine/sim/time'
 import type { EtcdCluster, EtcdTestMember } from './cluster'
@@ -20,7 +20,7 @@ interface Observation {
 export class ClientObserver {
   readonly #cluster: EtcdCluster
   readonly #observations: Observation[] = []
-  readonly #history = new Map<number, readonly WatchEvent[]>()
+  readonly #history = new Map<number, readonly EtcdEvent[]>()
   readonly #leaders = new Map<number, number>()
   readonly #states = new Map<number, string>()
   readonly #votesByTerm = new Map<string, number>()
@@ -200,9 +200,9 @@ export class ClientObserver {
   }
 
   /** Checks and records a batch of events from a watch that expects revision `next`. */
-  #checkEvents(events: readonly WatchEvent[], next: number): void {
+  #checkEvents(events: readonly EtcdEvent[], next: number): void {
     let previous: KeyValue | undefined
-    const byRevision = new Map<number, WatchEvent[]>()
+    const byRevision = new Map<number, EtcdEvent[]>()
     for (const event of events) {
       const { kv } = event
       this.#assert(kv.modRevision >= next, `event of ${kv.modRevision} after ${next - 1}`)
@@ -243,7 +243,7 @@ export class ClientObserver {
   }
 }
 
-function sameEvent(a: WatchEvent, b: WatchEvent | undefined): boolean {
+function sameEvent(a: EtcdEvent, b: EtcdEvent | undefined): boolean {
   if (a.type !== b?.type) return false
   return (
     a.kv.key === b.kv.key &&

@@ -3,11 +3,11 @@ import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { describeAttempt } from '#teaching/lessons/exam/attempt'
 import { withoutReview } from '#teaching/lessons/format/without-solutions'
 import { finishExam } from '#teaching/lessons/play/exam'
-import { type Result, serializeResult } from '#teaching/lessons/results/result-file'
+import { type LessonResult, serializeResult } from '#teaching/lessons/results/result-file'
 import { checkFile, resultRows, resultsCsv } from '#teaching/lessons/results/result-rows'
 import { parseValidLesson } from '../stored/student'
 import storedProgress from '../stored/testdata/50d60180/progress.json?raw'
-import { resetBrowser, startEngine, Tab } from './tab'
+import { resetBrowser, startEngine, HomeworkTab } from './tab'
 
 const text = `# Exam: A note
 ### Time: 20m
@@ -33,27 +33,27 @@ beforeEach(async () => {
 })
 afterAll(resetBrowser)
 
-const variantIn = (tab: Tab) => tab.lesson.lesson.variant?.number
+const variantIn = (tab: HomeworkTab) => tab.lesson.lesson.variant?.number
 
-async function open(tab: Tab, source = { id, text }): Promise<Tab> {
+async function open(tab: HomeworkTab, source = { id, text }): Promise<HomeworkTab> {
   await tab.code.openLesson(tab.page, source)
   await tab.settle()
   return tab
 }
 
-async function finish(tab: Tab): Promise<void> {
+async function finish(tab: HomeworkTab): Promise<void> {
   tab.code.updateSitting(tab.lesson, { isOver: true })
   await finishExam(tab.run.present.engine.lab)
   await tab.settle()
 }
 
-async function tryAgain(tab: Tab): Promise<void> {
+async function tryAgain(tab: HomeworkTab): Promise<void> {
   await tab.code.restartLesson(tab.lesson)
   await tab.settle()
   tab.code.startSitting(tab.lesson, true)
 }
 
-async function check({ code }: Tab, result: Omit<Result, 'name'>) {
+async function check({ code }: HomeworkTab, result: Omit<LessonResult, 'name'>) {
   const lesson = parseValidLesson(text)
   const checked = await checkFile('', serializeResult({ ...result, name: 'A' }), {
     lesson,
@@ -65,7 +65,7 @@ async function check({ code }: Tab, result: Omit<Result, 'name'>) {
 }
 
 it('draws a variant for each attempt, and reports the attempt and earlier solutions', async () => {
-  const tab = await open(await Tab.open(), { id, text: withoutReview(text) })
+  const tab = await open(await HomeworkTab.open(), { id, text: withoutReview(text) })
   const { code, page } = tab
   tab.code.startSitting(tab.lesson, false)
   const variants = [variantIn(tab)]
@@ -97,10 +97,10 @@ it('draws a variant for each attempt, and reports the attempt and earlier soluti
 })
 
 it("pauses the timer while a closed tab's exam is restored", async () => {
-  let tab = await open(await Tab.open())
+  let tab = await open(await HomeworkTab.open())
   tab.code.startSitting(tab.lesson, true)
   await tab.close()
-  tab = await Tab.open()
+  tab = await HomeworkTab.open()
   const { code, page } = tab
   const { startedAtMs } = code.progressIn(page, id).sitting!
   const now = vi.spyOn(Date, 'now').mockReturnValue(startedAtMs + 60_000)
@@ -125,7 +125,7 @@ it('continues an attempt of 50d60180 in its variant, and draws another for the n
   run.state.stepsDone = []
   Object.assign(exam, { score: undefined, sitting: { ...exam.sitting, isOver: false } })
   localStorage.removeItem('kubarium.lessons')
-  const tab = await Tab.open()
+  const tab = await HomeworkTab.open()
   await tab.openProgress(JSON.stringify({ ...file, proofs: [] }))
   await tab.follow('#lesson=exam-ckad')
   expect(variantIn(tab)).toBe(690348)

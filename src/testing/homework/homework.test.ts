@@ -10,7 +10,7 @@ import linkText from '../stored/testdata/0.1.0/lesson-link.txt?raw'
 import oldProgress from '../stored/testdata/0.1.0/progress.json?raw'
 import sampleLink from '../stored/testdata/lesson-link-1.txt?raw'
 import sampleProgress from '../stored/testdata/progress-2.json?raw'
-import { resetBrowser, Tab, until } from './tab'
+import { resetBrowser, HomeworkTab, until } from './tab'
 
 const link = linkText.trim()
 const SCALE = 'kubectl scale deployment board --replicas=2'
@@ -19,24 +19,24 @@ const CREATE = 'kubectl create configmap message --from-literal=text=café'
 beforeEach(resetBrowser)
 afterAll(resetBrowser)
 
-async function solveFirstStep(): Promise<Tab> {
-  const tab = await Tab.open(link)
+async function solveFirstStep(): Promise<HomeworkTab> {
+  const tab = await HomeworkTab.open(link)
   await tab.solve(SCALE)
   await tab.openStep(1)
   return tab
 }
 
-async function configMapsIn({ run }: Tab) {
+async function configMapsIn({ run }: HomeworkTab) {
   return (await run.present.engine.lab.objects(['ConfigMap'])).map(({ metadata }) => metadata.name)
 }
 
 it('keeps a finished lesson that was opened in a second tab', async () => {
   const first = await solveFirstStep()
   await first.solve(CREATE)
-  const second = await Tab.open(link)
+  const second = await HomeworkTab.open(link)
   await first.close()
   await second.close()
-  const third = await Tab.open(link)
+  const third = await HomeworkTab.open(link)
   expect(await configMapsIn(third)).toContain('message')
   await third.expectEarned([0, 1])
   expect((await third.code.collectResult(third.lesson)).runs).toHaveLength(1)
@@ -69,7 +69,7 @@ it('moves the earned steps to another browser, although the attempt no longer ha
   await home.openStep(0)
   const file = await home.saveProgress()
   await resetBrowser()
-  const school = await Tab.open()
+  const school = await HomeworkTab.open()
   await school.openProgress(file)
   await school.follow(link)
   await school.expectEarned([0])
@@ -83,7 +83,7 @@ it.each(['sessionStorage', 'localStorage', 'indexedDB'])(
     }
     const blocked = { getItem: deny, setItem: deny, removeItem: deny, open: deny }
     vi.stubGlobal(kind, blocked)
-    const tab = await Tab.open(link, kind === 'sessionStorage' ? blocked : undefined)
+    const tab = await HomeworkTab.open(link, kind === 'sessionStorage' ? blocked : undefined)
     expect(tab.code.persistenceStatusStore(tab.page).getState().failure).toBeDefined()
     await tab.solve(SCALE)
     await tab.openStep(0)
@@ -105,7 +105,7 @@ describe('after an update', () => {
   })
 
   it("an attempt continues on the lesson's new Start, and a divergence is reported", async () => {
-    const tab = await Tab.open()
+    const tab = await HomeworkTab.open()
     const openWithStart = async (line: string) => {
       await tab.code.openLesson(tab.page, {
         id: 'board',
@@ -129,7 +129,7 @@ describe('after an update', () => {
 })
 
 it('a built-in lesson whose tasks have changed keeps the earned steps, and no other', async () => {
-  const tab = await Tab.open()
+  const tab = await HomeworkTab.open()
   const text = await findRevision('cluster', '7e2c0faff691')!.loadText()
   await tab.code.openLesson(tab.page, { id: 'cluster', text })
   await tab.settle()
@@ -157,7 +157,7 @@ it('a built-in lesson whose tasks have changed keeps the earned steps, and no ot
 })
 
 it('opens a progress file of format 2', async () => {
-  const tab = await Tab.open()
+  const tab = await HomeworkTab.open()
   await tab.openProgress(sampleProgress)
   await tab.follow(sampleLink.trim())
   await tab.expectEarned([0, 1, 2])
@@ -165,7 +165,7 @@ it('opens a progress file of format 2', async () => {
 
 describe('the progress of version 0.1.0', () => {
   it('opens from a file, with its steps in the results', async () => {
-    const tab = await Tab.open()
+    const tab = await HomeworkTab.open()
     await tab.openProgress(oldProgress)
     await tab.follow(link)
     expect(tab.lesson.lesson.title).toBe('Two copies of the notice board')
@@ -183,7 +183,7 @@ describe('the progress of version 0.1.0', () => {
     const { format, lessons, runs } = JSON.parse(oldProgress)
     localStorage.setItem('kubarium.lessons', JSON.stringify({ format, lessons }))
     for (const id of Object.keys(runs)) await storeRunFile(runs[id], id)
-    const tab = await Tab.open()
+    const tab = await HomeworkTab.open()
     await until(() => expect(localStorage.getItem('kubarium.lessons')).not.toContain('"format":1'))
     await tab.code.deleteUnlockedRuns()
     await tab.follow(`${link}&step=1`)
@@ -191,7 +191,7 @@ describe('the progress of version 0.1.0', () => {
   })
 
   it("opens a new cluster if its run can't be replayed, and keeps that run in the result", async () => {
-    const tab = await Tab.open()
+    const tab = await HomeworkTab.open()
     await tab.openProgress(oldProgress.replace('"type":"speed","speed":10', '"type":"removed"'))
     await tab.follow(link)
     expect(tab.code.lessonErrorStore(tab.page).getState().message).toMatch(/can't play action/)
@@ -202,7 +202,7 @@ describe('the progress of version 0.1.0', () => {
   })
 
   it('opens after a failed download of its revision is retried', async () => {
-    const tab = await Tab.open()
+    const tab = await HomeworkTab.open()
     const download = vi
       .fn(fetch)
       .mockImplementationOnce(fetch)
@@ -219,7 +219,7 @@ describe('the progress of version 0.1.0', () => {
   it('marks a step whose run that version had lost', async () => {
     const progress = JSON.parse(oldProgress)
     progress.lessons.pods.steps[1] = { isDone: true }
-    const tab = await Tab.open()
+    const tab = await HomeworkTab.open()
     await tab.openProgress(JSON.stringify(progress))
     await tab.follow('#lesson=pods')
     expect(tab.menu()[1]?.label).toMatch(/solve again/)

@@ -5,7 +5,7 @@ import { type Random, randomStream } from '#engine/sim/random'
 import { sampleOf } from '../../tools/test-run/landing'
 import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'
-import { openTabs, resetBrowser, Tab, until } from './tab'
+import { openTabs, resetBrowser, HomeworkTab, until } from './tab'
 
 const FIRST_SEED = Number(process.env.KUBARIUM_SEED ?? 1)
 const SEEDS = Number(process.env.KUBARIUM_CASES ?? 8)
@@ -26,7 +26,7 @@ const text = `# Four ConfigMaps\n### Start: minikube\n${STEPS.map(stepText).join
 const link = await encodeLessonHash({ lesson: { text }, hidesSolutions: false })
 
 /** Each action resolves with the tab that is then in front, if that is another one. */
-const actions: { readonly [name: string]: (tab: Tab, random: Random) => Promise<unknown> } = {
+const actions: { readonly [name: string]: (tab: HomeworkTab, random: Random) => Promise<unknown> } = {
   openStep: (tab, random) => tab.openStep(random.below(STEPS.length)),
   stepLink: (tab, random) => tab.follow(`${link}&step=${random.between(1, STEPS.length)}`),
   reload: (tab) => tab.reload(),
@@ -37,7 +37,7 @@ const actions: { readonly [name: string]: (tab: Tab, random: Random) => Promise<
   async otherTab(tab) {
     const other = [...openTabs].find((open) => open !== tab)
     other?.bringToFront()
-    return other ?? Tab.open(link)
+    return other ?? HomeworkTab.open(link)
   },
   async prune({ code }) {
     for (const { id } of await allRuns()) await setRunName(id, '')
@@ -46,7 +46,7 @@ const actions: { readonly [name: string]: (tab: Tab, random: Random) => Promise<
   async closeAll(tab, random) {
     for (const open of openTabs) await open.close()
     if (random.chance(500)) await tab.code.deleteUnlockedRuns()
-    return Tab.open(link)
+    return HomeworkTab.open(link)
   },
   async resetCluster(tab) {
     await tab.code.switchRun(tab.run, {
@@ -69,7 +69,7 @@ it.each(sampleOf(seeds, 4))('seed %i', async (seed) => {
   const solved = new Set<number>()
   const earned = () => STEPS.filter((step) => solved.has(step))
   const history: string[] = []
-  let tab = await Tab.open(link)
+  let tab = await HomeworkTab.open(link)
   for (let count = 0; count < ACTIONS_PER_SEED; count += 1) {
     const { step, doneAt } = tab.lesson.status
     if (doneAt === undefined && random.chance(600)) {
@@ -81,7 +81,7 @@ it.each(sampleOf(seeds, 4))('seed %i', async (seed) => {
     const name = names[random.below(names.length)]!
     history.push(name)
     const front = await actions[name]!(tab, random)
-    if (front instanceof Tab) tab = front
+    if (front instanceof HomeworkTab) tab = front
     await until(() => expect(tab.stepsDoneInMenu(), history.join()).toEqual(earned()))
   }
   expect(await tab.stepsDoneInResult(), history.join()).toEqual(earned())

@@ -65,7 +65,7 @@ async function loadCode() {
   }
 }
 
-export const openTabs = new Set<Tab>()
+export const openTabs = new Set<HomeworkTab>()
 
 /** Closes all tabs, and empties the browser's storage. */
 export async function resetBrowser(): Promise<void> {
@@ -90,22 +90,22 @@ function newTabStorage(): TabStorage {
   }
 }
 
-export class Tab {
+export class HomeworkTab {
   readonly code: Awaited<ReturnType<typeof loadCode>>
   readonly page: Page
   readonly #storage: TabStorage
   readonly #root = createRoot(document.createElement('div'))
 
-  private constructor(code: Tab['code'], storage: TabStorage) {
+  private constructor(code: HomeworkTab['code'], storage: TabStorage) {
     this.code = code
     this.page = code.createPage({ startEngine })
     this.#storage = storage
   }
 
   /** Loads the page, and opens a lesson's link if there is one. */
-  static async open(link?: string, storage = newTabStorage()): Promise<Tab> {
+  static async open(link?: string, storage = newTabStorage()): Promise<HomeworkTab> {
     vi.stubGlobal('sessionStorage', storage)
-    const tab = new Tab(await loadCode(), storage)
+    const tab = new HomeworkTab(await loadCode(), storage)
     const { App, resolveRunStart, showRun, openRunSession } = tab.code
     const start = await resolveRunStart()
     showRun(start, openRunSession(tab.page, start))
@@ -178,9 +178,9 @@ export class Tab {
     await until(async () => expect(await this.code.lockedRunIds()).not.toContain(this.run.start.id))
   }
 
-  async reload(): Promise<Tab> {
+  async reload(): Promise<HomeworkTab> {
     await this.close()
-    const tab = await Tab.open(undefined, this.#storage)
+    const tab = await HomeworkTab.open(undefined, this.#storage)
     await tab.settle()
     return tab
   }

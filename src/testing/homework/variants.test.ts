@@ -5,11 +5,11 @@ import { solutionMoves } from '#teaching/lessons/format/moves'
 import { revisionOf } from '#teaching/lessons/format/revision'
 import { serializeResult } from '#teaching/lessons/results/result-file'
 import { checkFile, resultRows } from '#teaching/lessons/results/result-rows'
-import type { Revision } from '#teaching/lessons/revisions'
+import type { LessonRevision } from '#teaching/lessons/revisions'
 import { parseValidLesson } from '../stored/student'
 import text from '../stored/testdata/lesson-vary.md?raw'
 import progress from '../stored/testdata/progress-3.json?raw'
-import { resetBrowser, startEngine, Tab, until } from './tab'
+import { resetBrowser, startEngine, HomeworkTab, until } from './tab'
 
 /** It has no `Vary`, one goal less, and its choices in another order and wording. */
 const earlierText = `# Fix it: shop has no note
@@ -27,7 +27,7 @@ Does it stay?
 ### Solution
 `
 
-const history = vi.hoisted((): Revision[] => [])
+const history = vi.hoisted((): LessonRevision[] => [])
 for (const [version, source] of Object.entries({ '0.1.0': earlierText, '0.2.0': text })) {
   const lesson = parseValidLesson(source)
   const file = { title: lesson.title, stepCount: lesson.steps.length, loadText: async () => source }
@@ -42,15 +42,15 @@ vi.mock('#teaching/lessons/revisions', () => ({
 beforeEach(resetBrowser)
 afterAll(resetBrowser)
 
-async function open(tab: Tab, source = text): Promise<Tab> {
+async function open(tab: HomeworkTab, source = text): Promise<HomeworkTab> {
   await tab.code.openLesson(tab.page, { id: 'note', text: source })
   await tab.settle()
   return tab
 }
 
-const variantIn = (tab: Tab) => tab.lesson.lesson.variant?.number
+const variantIn = (tab: HomeworkTab) => tab.lesson.lesson.variant?.number
 
-async function checkResult({ code, lesson }: Tab) {
+async function checkResult({ code, lesson }: HomeworkTab) {
   const result = serializeResult({ ...(await code.collectResult(lesson)), name: 'A' })
   const copy = parseValidLesson(text)
   const checked = await checkFile('', result, {
@@ -64,7 +64,7 @@ async function checkResult({ code, lesson }: Tab) {
 }
 
 it('keeps the number through presenter mode and a reload, and verifies with it', async () => {
-  let tab = await open(await Tab.open())
+  let tab = await open(await HomeworkTab.open())
   const variant = variantIn(tab)
   expect(variant).toBeGreaterThan(99_999)
   tab.code.presenterStore(tab.page).setState({ on: true })
@@ -83,7 +83,7 @@ it('keeps the number through presenter mode and a reload, and verifies with it',
 })
 
 it('continues with the number of a progress file', async () => {
-  const tab = await Tab.open()
+  const tab = await HomeworkTab.open()
   await tab.openProgress(progress)
   await open(tab)
   expect(tab.lesson.status.doneAt).toBeDefined()
@@ -91,7 +91,7 @@ it('continues with the number of a progress file', async () => {
 })
 
 it('keeps the values, the prediction and the solved step of an earlier revision', async () => {
-  const tab = await open(await Tab.open(), earlierText)
+  const tab = await open(await HomeworkTab.open(), earlierText)
   tab.code.answerQuestion(tab.page, 1)
   await tab.solve('kubectl create configmap shop-note')
   tab.code.leaveLesson(tab.page)

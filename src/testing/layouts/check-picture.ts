@@ -4,7 +4,7 @@ import { distance, type Rect } from '../../ui/base/rect'
 import { estimateWidth } from '../../ui/stage/layout/sizes'
 import { WAITING } from '../../ui/stage/pods/pod-index'
 import { checkDoors, checkEdge, checkFrames } from './check-boundaries'
-import { EXEMPTIONS, type Rule } from './exemptions'
+import { EXEMPTIONS, type PictureRule } from './exemptions'
 import { covers, isInside, TOLERANCE } from './geometry'
 import type { Box, Picture } from './picture'
 
@@ -24,7 +24,7 @@ const mustBeWhole = ({ scene: { width, height, masters, workers } }: Picture) =>
   masters.length <= 5 &&
   workers.length <= 4
 
-const CHECKS: Record<Rule, Check> = {
+const CHECKS: Record<PictureRule, Check> = {
   *PC1({ boxes, layout }, before) {
     if (layout.scale !== before.layout.scale) yield 'the scale changed'
     for (const { type, id, rect } of before.boxes) {
@@ -86,7 +86,7 @@ const CHECKS: Record<Rule, Check> = {
 
 /** Returns a line for each violation. `before` is the same case without its fault. */
 export function checkPicture(picture: Picture, before = picture): readonly string[] {
-  return (Object.keys(CHECKS) as Rule[])
+  return (Object.keys(CHECKS) as PictureRule[])
     .filter((rule) => !EXEMPTIONS.some((one) => one.rules.includes(rule) && one.applies(picture)))
     .flatMap((rule) => [...CHECKS[rule](picture, before)].map((text) => `${rule} ${text}`))
 }

@@ -3,10 +3,10 @@
 import { LOW_HEIGHT, PHONE_WIDTH } from '../../ui/stage/layout/sizes'
 import type { Picture } from './picture'
 
-export type Rule = `PC${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9}`
+export type PictureRule = `PC${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9}`
 
 interface Exemption {
-  readonly rules: readonly Rule[]
+  readonly rules: readonly PictureRule[]
   readonly reason: string
   applies(picture: Picture): boolean
 }

@@ -3,7 +3,7 @@
 import type { Pod } from '#engine/api/generated/core-v1'
 import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../ui/base/rect'
-import type { Disk } from '../../ui/kinds/storage/disks'
+import type { DiskItem } from '../../ui/kinds/storage/disks'
 import { chooseLayout, wantsRows } from '../../ui/stage/choose-layout'
 import { placeDisks } from '../../ui/stage/layout/disk-row'
 import type { StageLayout } from '../../ui/stage/layout/stage-layout'
@@ -50,8 +50,8 @@ function disksOf({ workloads, scene }: LayoutCase, layout: StageLayout, podIndex
   const disks = workloads
     .filter(({ hasDisk }) => hasDisk)
     .map(
-      ({ key, pods }): Partial<Disk> => ({ path: key, node: pods[0], pods: [`${key}-0`] }),
-    ) as Disk[]
+      ({ key, pods }): Partial<DiskItem> => ({ path: key, node: pods[0], pods: [`${key}-0`] }),
+    ) as DiskItem[]
   return layout.rows
     ? placeRowDisks(disks, layout, podIndex)
     : placeDisks(disks, layout, new Set(scene.workers))

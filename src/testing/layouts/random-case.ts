@@ -3,12 +3,12 @@
 import { type Random, randomStream } from '#engine/sim/random'
 import type { Scene } from '../../ui/stage/choose-layout'
 import { WAITING } from '../../ui/stage/pods/pod-index'
-import type { Row } from '../../ui/stage/rows/row'
+import type { StageRow } from '../../ui/stage/rows/row'
 import { frameRows } from '../../ui/stage/rows/row-frames'
 import { listRows } from '../../ui/stage/rows/row-list'
 import { type Chip, outlineOf } from '../../ui/stage/workloads/workload-chains'
 
-export interface Workload {
+export interface RandomWorkload {
   /** The id of its row. */
   readonly id: string
   readonly key: string
@@ -22,8 +22,8 @@ export interface Workload {
 
 export interface LayoutCase {
   readonly scene: Scene
-  readonly workloads: readonly Workload[]
-  readonly rows: readonly Row[]
+  readonly workloads: readonly RandomWorkload[]
+  readonly rows: readonly StageRow[]
   /** The namespaces that have frames. */
   readonly namespaces: readonly string[]
 }
@@ -66,7 +66,7 @@ function randomWorkloads(
   random: Random,
   workers: readonly string[],
   namespaces: readonly string[],
-): readonly Workload[] {
+): readonly RandomWorkload[] {
   return Array.from({ length: pick(random, [0, 1, 1, 2, 3, 3, 4, 5, 6, 6, 14]) }, (_, index) => {
     const name = `${pick(random, NAMES)}${index}`
     const key = `${pick(random, namespaces)}/${name}`
@@ -83,7 +83,7 @@ function randomWorkloads(
   })
 }
 
-function chainOf({ key, name, pods, hasAutoscaler }: Workload) {
+function chainOf({ key, name, pods, hasAutoscaler }: RandomWorkload) {
   const root = {
     subject: { kind: 'deployment', key },
     kind: 'Deployment',

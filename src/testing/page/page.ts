@@ -25,7 +25,7 @@ const shortcutMs = 1100
 const showTimeoutMs = 10_000
 const keyPressesMax = 80
 
-export interface RenderOptions {
+export interface RenderPageOptions {
   /**
    * Changes to a new visitor's cluster, whose seed is fixed. It has only the add-ons that are named
    * here, because they triple the time of a boot.
@@ -53,7 +53,7 @@ export async function renderPage({
   hash = '',
   windowWidth = 1280,
   engine,
-}: RenderOptions = {}): Promise<TestPage> {
+}: RenderPageOptions = {}): Promise<TestPage> {
   await closePage()
   await clearBrowserStorage()
   Object.assign(window, { innerWidth: windowWidth, innerHeight: 720 })

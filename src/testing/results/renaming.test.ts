@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { Pod } from '#engine/api/generated/core-v1'
 import { keyOf } from '#engine/api/object'
 import { writeOf } from '#engine/client/causes'
-import type { ObjectStore } from '#engine/explain/diagnosis/object-store'
+import type { IndexedObjects } from '#engine/explain/diagnosis/object-store'
 import { EffectReader } from '#engine/explain/effects/effect-reader'
 import { ActionGroup } from '#engine/explain/results/action-group'
 import { podAccount } from '#engine/explain/results/pod-account'
@@ -50,7 +50,7 @@ function selectionOf(steps: readonly CauseStep[]) {
   const reader = new EffectReader({ step: (id) => steps.find((step) => step.id === id) })
   const group = new ActionGroup(steps[0]!, { diagnosis: undefined })
   const pods = new Map<string, unknown>()
-  const objects = { get: (_: string, key: string) => pods.get(key) } as ObjectStore
+  const objects = { get: (_: string, key: string) => pods.get(key) } as IndexedObjects
   for (const step of steps) {
     const write = writeOf(step)
     const pod = (write?.after ?? write?.before) as Pod

@@ -13,7 +13,7 @@ import {
 } from '#engine/cluster/control-plane/controller-flags'
 import { changedGates } from '#engine/cluster/control-plane/feature-gates'
 import { flagSupport } from '#engine/cluster/control-plane/flag-support'
-import { type Flags, parseFlags } from '#engine/cluster/control-plane/flags'
+import { type ComponentFlags, parseFlags } from '#engine/cluster/control-plane/flags'
 import { knownFlags } from '#engine/cluster/control-plane/known-flags'
 import { assumedFlags, unsimulatedFlags } from '#engine/cluster/control-plane/unsimulated-flags'
 import { schedulerFieldSupport } from '#engine/control-plane/scheduler/configuration/fields'
@@ -69,7 +69,7 @@ it('finds a missing, a repeated and an unknown option', () => {
   ])
 })
 
-function flagsOf(program: string, line: string): Flags {
+function flagsOf(program: string, line: string): ComponentFlags {
   const parsed = parseFlags(program, optionNames(line))
   if (!parsed.ok) throw new Error(parsed.error)
   return parsed.flags

@@ -1,12 +1,12 @@
 // The home directory of a cluster that only records its inputs.
 import { type ChartFilesRequest, digestOf } from '#engine/lab/inspections/charts'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 
-export type FileRequest =
+export type ReadFilesRequest =
   Extract<ChartFilesRequest, { kind: 'fileText' | 'changedFiles' }> | { readonly kind: 'files' }
 
 /** The text of each file, by path. The only typed line is `rm PATH`. */
-export function homeOf(inputs: readonly Input[]): ReadonlyMap<string, string> {
+export function homeOf(inputs: readonly RunInput[]): ReadonlyMap<string, string> {
   const home = new Map<string, string>()
   for (const command of inputs.flatMap((input) => ('command' in input ? input.command : []))) {
     if (command.type === 'writeFile') home.set(command.path, command.text)
@@ -17,7 +17,7 @@ export function homeOf(inputs: readonly Input[]): ReadonlyMap<string, string> {
 
 export function inspectHome(
   home: ReadonlyMap<string, string>,
-  request: Exclude<FileRequest, { kind: 'fileText' }>,
+  request: Exclude<ReadFilesRequest, { kind: 'fileText' }>,
 ): object {
   const paths = [...home.keys()]
   if (request.kind === 'files') {

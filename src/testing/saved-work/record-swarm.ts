@@ -3,7 +3,7 @@ import { expect, vi } from 'vitest'
 import { type Random, randomStream } from '#engine/sim/random'
 import { openRules } from '#teaching/lessons/exam/class-rules'
 import { ClassRecord } from '../../ui/app/class/record/class-record'
-import { type Entry, presentOn, type RecordFile } from '../../ui/app/class/record/entries'
+import { type RecordEntry, presentOn, type RecordFile } from '../../ui/app/class/record/entries'
 import { contentHashOf, RecordBackup } from '../../ui/app/class/record/record-backup'
 import { mergeFile } from '../../ui/app/class/record/rule-changes'
 import { pick } from '../swarm/faults'
@@ -158,7 +158,7 @@ class RecordSwarm {
   }
 
   /** Makes a change of the teacher's. New rules revoke the earlier ones. */
-  async #write({ record, stored, revoked }: TeacherWindow, entry: Entry): Promise<void> {
+  async #write({ record, stored, revoked }: TeacherWindow, entry: RecordEntry): Promise<void> {
     // The page has then warned that it can't store the record.
     if (!(await record.refresh())) return
     const before = factsOf(record.find(entry.kind, entry.id))
@@ -231,7 +231,7 @@ class RecordSwarm {
 
 const isRules = (fact: string) => fact.startsWith('rules ')
 
-function factsOf(entry: Entry | undefined): string[] {
+function factsOf(entry: RecordEntry | undefined): string[] {
   if (entry?.kind === 'student') return factsIn({ students: [entry] })
   if (entry?.kind === 'lesson') return factsIn({ lessons: [entry] })
   return entry?.kind === 'rules' ? factsIn({ rules: [entry] }) : []

@@ -12,7 +12,7 @@ import type { PageCode } from './page-code'
 export const marksIn = (value: unknown): string[] =>
   JSON.stringify(value).match(/[a-z]+#\d+/g) ?? []
 
-export type FileCommand = 'append' | 'replace' | 'mv' | 'rm'
+export type EditCommand = 'append' | 'replace' | 'mv' | 'rm'
 
 const LARGE_NAME = 'large.txt'
 
@@ -38,7 +38,7 @@ export class StudentEditing {
   }
 
   /** Runs a command on a tab's file, and types in that tab meanwhile. */
-  async typeUnder(command: FileCommand, mark: number): Promise<void> {
+  async typeUnder(command: EditCommand, mark: number): Promise<void> {
     const session = this.#page.run.present
     const files = new this.#code.SharedFiles(session)
     await files.pushTabs()
@@ -183,7 +183,7 @@ export class StudentEditing {
   }
 }
 
-function effectsOf(command: FileCommand, { name, text }: Tab, mark: number): LabCommand[] {
+function effectsOf(command: EditCommand, { name, text }: Tab, mark: number): LabCommand[] {
   const remove = { type: 'typeLine', session: '', line: `rm ${name}` } as const
   const write = (path: string, text: string) => ({ type: 'writeFile', path, text }) as const
   return {

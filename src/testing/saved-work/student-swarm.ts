@@ -4,11 +4,11 @@ import { type Random, randomStream } from '#engine/sim/random'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 import { pick } from '../swarm/faults'
 import { FaultyBrowser } from './faulty-browser'
-import type { FileCommand } from './student-editing'
+import type { EditCommand } from './student-editing'
 import { StudentTab } from './student-tab'
 
 const ACTION_COUNT = 60
-const COMMANDS: readonly FileCommand[] = ['append', 'replace', 'mv', 'rm']
+const COMMANDS: readonly EditCommand[] = ['append', 'replace', 'mv', 'rm']
 
 class StudentSwarm {
   readonly #browser = new FaultyBrowser()

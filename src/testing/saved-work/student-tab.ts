@@ -2,7 +2,7 @@
 import { values } from 'idb-keyval'
 import { vi } from 'vitest'
 import type { LabCommand } from '#engine/lab/commands/commands'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import type { RunFile } from '#engine/lab/runs/run-file'
 import type { LabState } from '#engine/lab/state'
 import type { TabsSnapshot } from '../../ui/session/owners/features'
@@ -11,7 +11,7 @@ import { Run } from '../../ui/session/owners/run'
 import type { Session } from '../../ui/session/owners/session'
 import { pageFixture, sessionFixture } from '../../ui/session/owners/session-fixture'
 import type { RunStart } from '../../ui/session/runs/run-start'
-import { type FileRequest, homeOf, inspectHome } from './home-files'
+import { type ReadFilesRequest, homeOf, inspectHome } from './home-files'
 import { loadCode, type PageCode } from './page-code'
 import { marksIn, StudentEditing } from './student-editing'
 
@@ -27,7 +27,7 @@ export class StudentTab {
   #page!: Page
   /** The marks of this page load's proofs. */
   #pageMarks: string[] = []
-  #inputs: Input[] = []
+  #inputs: RunInput[] = []
   #editing!: StudentEditing
   /** The tabs from before a lesson's step, which a reload keeps. Undefined outside such a step. */
   #wayBack: TabsSnapshot | undefined
@@ -246,7 +246,7 @@ export class StudentTab {
       inputs.push(...commands.map((command) => ({ at: inputs.length, command })))
       return commands.map(() => ({ ok: true }))
     }
-    const inspect = async (request: FileRequest) => {
+    const inspect = async (request: ReadFilesRequest) => {
       if (request.kind !== 'fileText') return inspectHome(homeOf(inputs), request)
       const text = this.#readFile(request.path)
       return text === undefined ? undefined : { kind: 'fileText', text }

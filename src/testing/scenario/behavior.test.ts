@@ -2,7 +2,7 @@
 
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { PODS } from '#engine/api/resources'
-import { RequestTrace } from '#engine/node/network/request-trace'
+import { HopTrace } from '#engine/node/network/request-trace'
 import { randomStream } from '#engine/sim/random'
 import { minutes, seconds } from '#engine/sim/time'
 import { visitRetriesMax } from '#engine/userland/net/visit'
@@ -185,7 +185,7 @@ it(`ends each request once, and leaves nothing open, with seed ${seed}`, () => {
   const sessionsAtRest = sessions()
   expect(sessionsAtRest).toBe(3 * 5 + 1)
 
-  const ends = vi.spyOn(RequestTrace.prototype, 'recordResponse')
+  const ends = vi.spyOn(HopTrace.prototype, 'recordResponse')
   send('web', 15)
   const random = randomStream(seed, 'faults')
   const pick = <T>(items: readonly T[]): T => items[random.below(items.length)]!

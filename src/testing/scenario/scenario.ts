@@ -24,7 +24,7 @@ import { createCluster } from '../fixtures/create-cluster'
 import { describeCommand, ScenarioFailure, type ScenarioStep } from './failure'
 import { MachineHandle } from './machine-handle'
 import { objectsOf } from './manifest'
-import { View } from './view'
+import { WatchedView } from './view'
 
 const bootTimeout = minutes(10)
 const responseTimeout = minutes(2)
@@ -51,7 +51,7 @@ export class Scenario {
   readonly access: AccessChecker
   readonly #steps: ScenarioStep[] = []
   readonly #rules = new Set<Rule>()
-  readonly #views = new Map<ResourceRef, View<KubeObject>>()
+  readonly #views = new Map<ResourceRef, WatchedView<KubeObject>>()
   #changed = false
   #lastEvent: Micros = -1
   #eventsThisInstant = 0
@@ -192,15 +192,15 @@ export class Scenario {
    * Returns a watch-based cache of a resource, which can be read without advancing time. The first
    * call waits for the initial list.
    */
-  view<T extends KubeObject>(ref: ResourceRef<T>): View<T> {
-    let view = this.#views.get(ref as ResourceRef) as View<T> | undefined
+  view<T extends KubeObject>(ref: ResourceRef<T>): WatchedView<T> {
+    let view = this.#views.get(ref as ResourceRef) as WatchedView<T> | undefined
     if (!view) {
       const outside = () => this.cluster.outside
       const onChange = () => {
         this.#changed = true
       }
-      view = this.runReadOnly(() => new View(outside, ref, onChange))
-      this.#views.set(ref as ResourceRef, view as unknown as View<KubeObject>)
+      view = this.runReadOnly(() => new WatchedView(outside, ref, onChange))
+      this.#views.set(ref as ResourceRef, view as unknown as WatchedView<KubeObject>)
     }
     const { synced } = view
     const current = view

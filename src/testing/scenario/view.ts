@@ -11,7 +11,7 @@ const retryMicros = 500_000
  * An external client's cache of one resource, kept up to date by a watch, like a client-go
  * informer. Its requests are read-only, so it does not affect the run.
  */
-export class View<T extends KubeObject> {
+export class WatchedView<T extends KubeObject> {
   readonly #outside: () => Outside
   readonly #ref: ResourceRef<T>
   readonly #onChange: () => void

@@ -6,7 +6,7 @@ import { solutionMoves } from '#teaching/lessons/format/moves'
 import { planMoves } from '#teaching/lessons/play/commands'
 import { checkWithSeed, recordAttempt } from './other-engine'
 import { parseValidLesson } from './student'
-import type { User } from './user'
+import type { SimulatedUser } from './user'
 
 const sample = ['drain-never-ends', 'pending-without-events', 'stuck-in-init']
 const challenges = courses
@@ -14,7 +14,7 @@ const challenges = courses
   .filter(({ id }) => process.env.KUBARIUM_ALL_CHALLENGES || sample.includes(id))
 
 /** Types a solution's command as a learner would: with literal names, and after logging in. */
-async function typeLiterally(user: User, command: string): Promise<void> {
+async function typeLiterally(user: SimulatedUser, command: string): Promise<void> {
   let line = command
     .replaceAll('\\\n', '')
     .replace(/(?<=delete) (pods -l .*)/, ' $(kubectl get $1 -o name)')

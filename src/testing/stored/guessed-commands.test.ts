@@ -8,7 +8,7 @@ import { parseRun, serializeRun } from '#engine/lab/runs/run-file'
 import { Engine } from '#hosts/worker/engine'
 import { checkText } from './other-engine'
 import { parseValidLesson } from './student'
-import { User } from './user'
+import { SimulatedUser } from './user'
 
 const pathOf = (name: string) => path.join(import.meta.dirname, 'testdata', name)
 const read = (name: string) => fs.readFileSync(pathOf(name), 'utf8')
@@ -35,7 +35,7 @@ it('verifies an earlier result, whose Start has such a command too', async () =>
 it('restores its run, fails a new command, and then replays both exactly', async () => {
   const { revision: _, ...stored } = JSON.parse(read('result-guesses.json')).runs[0]
   const session = await open(parse(JSON.stringify(stored)))
-  const user = new User(session)
+  const user = new SimulatedUser(session)
   // No repair writes this file.
   expect(await user.output('kubectl exec app -- ls /tmp')).toBe('done')
   await user.output("kubectl exec app -- sh -c 'migrate || touch /tmp/refused'")
@@ -47,6 +47,6 @@ it('restores its run, fails a new command, and then replays both exactly', async
 
 it('restores a later run, in which only the marked commands succeed', async () => {
   const session = await open(parse(read('run-guesses.json')))
-  expect(await new User(session).output('kubectl exec app -- ls /tmp')).toBe('done\nrefused')
+  expect(await new SimulatedUser(session).output('kubectl exec app -- ls /tmp')).toBe('done\nrefused')
   session.close()
 })

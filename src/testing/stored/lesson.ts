@@ -2,7 +2,7 @@
 // it only together with a new format, and keep `outcomeFacts` and `historyFacts` true for the old
 // recordings.
 import type { Pod, Service } from '#engine/api/generated/core-v1'
-import type { User } from './user'
+import type { SimulatedUser } from './user'
 
 const manifests = `apiVersion: v1
 kind: Namespace
@@ -47,7 +47,7 @@ spec:
 const pods = '/api/v1/namespaces/shop/pods'
 const service = '/api/v1/namespaces/shop/services/web-https'
 
-export async function runLesson(user: User): Promise<void> {
+export async function runLesson(user: SimulatedUser): Promise<void> {
   await user.command({ type: 'describeImage', image: 'my-app:1.0', ports: [8080] })
   await user.type('kubectl cordon worker-2; kubectl label node worker-1 disk=ssd\r')
   await user.type('kubectl taint node worker-1 class=a:PreferNoSchedule\r')
@@ -74,7 +74,7 @@ export async function runLesson(user: User): Promise<void> {
   await user.wait('70s')
 }
 
-async function typeGeneratedNames(user: User): Promise<void> {
+async function typeGeneratedNames(user: SimulatedUser): Promise<void> {
   const query = { labelSelector: 'app=web' }
   const { items } = await user.send<{ items: Pod[] }>({ method: 'GET', path: pods, query })
   const [first, second, third] = items.map(({ metadata }) => metadata.name)
@@ -95,7 +95,7 @@ async function typeGeneratedNames(user: User): Promise<void> {
  * Edits objects as a user would, so that the recorded inputs contain this cluster's uids,
  * resourceVersions and addresses.
  */
-async function editExportedObjects(user: User): Promise<void> {
+async function editExportedObjects(user: SimulatedUser): Promise<void> {
   await user.type('kubectl -n shop edit service web-https\r')
   await user.saveEdit((text) => text.replace('sessionAffinity: None', 'sessionAffinity: ClientIP'))
 

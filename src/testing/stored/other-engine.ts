@@ -9,12 +9,12 @@ import { playStart, specForStart } from '#teaching/lessons/play/start'
 import { beginStep } from '#teaching/lessons/play/step'
 import { type ResultRun, serializeResult } from '#teaching/lessons/results/result-file'
 import { checkFile, type ResultRow, resultRows } from '#teaching/lessons/results/result-rows'
-import { User } from './user'
+import { SimulatedUser } from './user'
 
 /** Plays the lesson's `Start`, begins its first step, and lets the learner `act`. */
 export async function recordAttempt(
   lesson: Lesson,
-  act: (user: User, session: Engine) => Promise<void>,
+  act: (user: SimulatedUser, session: Engine) => Promise<void>,
 ): Promise<ResultRun> {
   const onFailure = (message: string) => {
     throw new Error(message)
@@ -24,7 +24,7 @@ export async function recordAttempt(
   const problem = await playStart(session, lesson.start)
   if (problem) throw new Error(problem.message)
   await beginStep(session, lesson.steps[0]!, 0)
-  await act(new User(session), session)
+  await act(new SimulatedUser(session), session)
   const run = await session.run()
   session.close()
   return { ...run, engine: 'earlier', version: '0.1.9', revision: revisionOf(lesson) }

@@ -3,14 +3,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { type Input, type RecordedRun, type RunHistory, withoutHistory } from '#engine/lab/runs/run'
+import { type RunInput, type RecordedRun, type RunHistory, withoutHistory } from '#engine/lab/runs/run'
 import { parseRun, serializeRun } from '#engine/lab/runs/run-file'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '#engine/lab/spec/spec'
 import { seconds } from '#engine/sim/time'
 import { Engine } from '#hosts/worker/engine'
 import { version } from '../../../package.json'
 import { historyFacts, outcomeFacts, runLesson } from './lesson'
-import { User } from './user'
+import { SimulatedUser } from './user'
 
 const testdata = path.join(import.meta.dirname, 'testdata')
 const typo = 'kubectl label namespace typo a=b'
@@ -43,7 +43,7 @@ async function expectFacts(session: Engine, facts: { readonly [line: string]: st
   expect(machines.flatMap(({ id, links }) => links.map(({ to }) => `${id} ${to}`))).toEqual([
     'master-1 master-3',
   ])
-  const user = new User(session)
+  const user = new SimulatedUser(session)
   const found: { [line: string]: string } = {}
   for (const line of Object.keys(facts)) found[line] = await user.output(line)
   expect(found).toEqual(facts)
@@ -54,7 +54,7 @@ const allFacts = { ...outcomeFacts, ...historyFacts }
 
 it('has a recording in the format that this version writes', async () => {
   const session = await start({ ...defaultSpec, ...newClusterDefaults })
-  await runLesson(new User(session))
+  await runLesson(new SimulatedUser(session))
   const run = await session.run()
   const text = serializeRun({ ...run, engine: 'recorded', version })
   const file = path.join(testdata, `run-${JSON.parse(text).format}.json`)
@@ -116,9 +116,9 @@ describe.each([1, 2])('a run of format %i', (format) => {
     // The recorded user typed one pod name key by key, so the hash in that name must be replaced
     // one keystroke input at a time.
     const keys = run.inputs.findIndex((input) => JSON.stringify(input).includes('"bytes":"w"')) + 4
-    const inputs = run.inputs.map((input, index): Input => {
+    const inputs = run.inputs.map((input, index): RunInput => {
       const bytes = other[index - keys]
-      return bytes ? ({ ...input, said: { type: 'bytes', channel: 0, bytes } } as Input) : input
+      return bytes ? ({ ...input, said: { type: 'bytes', channel: 0, bytes } } as RunInput) : input
     })
     const session = await restore({ ...run, inputs })
     expect(await session.restoreReport()).toMatchObject({
@@ -130,7 +130,7 @@ describe.each([1, 2])('a run of format %i', (format) => {
 
   it('repairs the objects of a lost input, and reports an input that is rejected', async () => {
     const run = stored(format)
-    const inputs = run.inputs.flatMap((input): Input[] => {
+    const inputs = run.inputs.flatMap((input): RunInput[] => {
       const text = JSON.stringify(input)
       if (text.includes('"PUT"')) return []
       return [JSON.parse(text.replace('"crashContainer"', '"teleport"'))]
@@ -153,7 +153,7 @@ describe('the outcome of a run', () => {
   it('is not repaired when the replay reproduces it', async () => {
     const session = await start({ ...defaultSpec, masters: 1, workers: 1 })
     const exported = 'kubectl create cm a; kubectl get cm a -o yaml > a.yaml'
-    await new User(session).output(`${exported}; kubectl delete cm a; kubectl apply -f a.yaml`)
+    await new SimulatedUser(session).output(`${exported}; kubectl delete cm a; kubectl apply -f a.yaml`)
     const run = await session.run()
     const again = await restore(run)
     expect((await again.run()).traceHash).toBe(run.traceHash)
@@ -188,14 +188,14 @@ describe('the outcome of a run', () => {
 
 it("replays an exam cluster exactly, and restores root's files without the history", async () => {
   const session = await start({ ...defaultSpec, exam: true, masters: 1, workers: 1 })
-  const user = new User(session)
+  const user = new SimulatedUser(session)
   await user.command({ type: 'restart', machine: 'controlplane' })
   await user.output('mkdir a; hostname > a/b; echo "set et" > .vimrc')
   const run = parse(serializeRun({ ...(await session.run()), engine: 'recorded', version }))
   const replayed = await start(run.spec, run)
   expect((await replayed.run()).traceHash).toBe(run.traceHash)
   const restored = await start(run.spec, withoutHistory(run, targetOf(run)))
-  expect(await new User(restored).output('cat /root/a/b .vimrc')).toMatch(/^controlplane\nset et/)
+  expect(await new SimulatedUser(restored).output('cat /root/a/b .vimrc')).toMatch(/^controlplane\nset et/)
   for (const item of [session, replayed, restored]) item.close()
 })
 
@@ -205,7 +205,7 @@ it('restores an exam cluster with a chart and its release', async () => {
   )
   expect(await problemsOf(session)).toEqual([])
   const line = 'helm history c; grep ^replicaCount /root/web/values.yaml'
-  expect(await new User(session).output(line)).toMatch(/\n2 .*deployed.*\nreplicaCount: 3/)
+  expect(await new SimulatedUser(session).output(line)).toMatch(/\n2 .*deployed.*\nreplicaCount: 3/)
   session.close()
 })
 
@@ -217,7 +217,7 @@ it('restores a run with listed nodes, and then replays it exactly', async () => 
   expect(run.spec).toEqual(sample.spec)
   const columns = 'a:.metadata.name,b:.status.allocatable.cpu,c:.spec.unschedulable'
   const line = `kubectl get nodes --no-headers -o custom-columns=${columns}`
-  expect((await new User(session).output(line)).trim().split(/\s+/).join(' ')).toBe(
+  expect((await new SimulatedUser(session).output(line)).trim().split(/\s+/).join(' ')).toBe(
     'cp.example.com 4 <none> ip-10-0-1-23.ec2.internal 1930m true',
   )
   session.close()
@@ -231,7 +231,7 @@ it('restores the copy of a real cluster, with its stand-ins and disks', async ()
   const sample = parse(fs.readFileSync(path.join(testdata, 'run-copy.json'), 'utf8'))
   const session = await restore(sample)
   expect(await problemsOf(session)).toEqual([])
-  expect(await new User(session).output('kubectl logs -n shop db-0')).toContain('stands in for it')
+  expect(await new SimulatedUser(session).output('kubectl logs -n shop db-0')).toContain('stands in for it')
   session.close()
 })
 
@@ -271,7 +271,7 @@ it("restores kind's name, port mapping, images and files, and the open browser",
   for (const session of [restored, await start(run.spec, withoutHistory(run, targetOf(run)))]) {
     const line = 'sleep 5; kind get nodes -A; curl -s localhost:8080; ls site; docker images'
     expect(await problemsOf(session)).toEqual([])
-    expect(await new User(session).output(line)).toMatch(
+    expect(await new SimulatedUser(session).output(line)).toMatch(
       /^demo-control-plane\s+mine\s+Dockerfile.*me\/site/s,
     )
     session.close()
@@ -282,7 +282,7 @@ it("restores Killercoda's network device and pod addresses", async () => {
   const run = parse(fs.readFileSync(path.join(testdata, 'run-killercoda.json'), 'utf8'))
   const session = await restore(run, { ...run.spec, seed: 7 })
   expect(await problemsOf(session)).toEqual([])
-  expect(await new User(session).output('ip -br addr; kubectl get pod web -o wide')).toMatch(
+  expect(await new SimulatedUser(session).output('ip -br addr; kubectl get pod web -o wide')).toMatch(
     /enp1s0.*192\.168\.128\./s,
   )
   session.close()
@@ -292,7 +292,7 @@ it("restores a run whose Ingress started the demo's late controllers", async () 
   const run = parse(fs.readFileSync(path.join(testdata, 'run-late-add-ons.json'), 'utf8'))
   const session = await restore(run)
   expect(await problemsOf(session)).toEqual([])
-  expect(await new User(session).output('kubectl get ingress web')).toContain('192.168.0.80')
+  expect(await new SimulatedUser(session).output('kubectl get ingress web')).toContain('192.168.0.80')
   session.close()
 })
 
@@ -304,7 +304,7 @@ it('restores a build with --no-cache as an image of its own', async () => {
   ]) {
     expect(await problemsOf(session)).toEqual([])
     const line = "docker images | awk '/site/ {print $3}' | sort -u | wc -l"
-    expect(await new User(session).output(line)).toBe('2')
+    expect(await new SimulatedUser(session).output(line)).toBe('2')
     session.close()
   }
 })

@@ -6,7 +6,7 @@ import { bytesOf } from '#engine/std/bytes'
 import type { Engine } from '#hosts/worker/engine'
 
 /** A simulated user, which acts on a paused session through the same inputs as the page. */
-export class User {
+export class SimulatedUser {
   readonly #session: Engine
   #terminal: Connection | undefined
   #lastOutput = ''

@@ -8,11 +8,11 @@ import type { StepSummary, StoryAnchor, StoryRequest } from '#engine/lab/explana
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { type Micros, seconds } from '#engine/sim/time'
 import { podsOf } from '../scenario/queries'
-import { Observer } from './observer'
+import { AttachedObserver } from './observer'
 import { StoryRunner } from './story-runner'
 
 let runner: StoryRunner
-let observer: Observer
+let observer: AttachedObserver
 
 const manifest = (name: string) => `
 apiVersion: apps/v1
@@ -31,7 +31,7 @@ spec:
 
 beforeAll(() => {
   runner = new StoryRunner({ masters: 1, workers: 2 })
-  observer = new Observer(runner.scenario)
+  observer = new AttachedObserver(runner.scenario)
 })
 
 /** Performs an input. Returns its anchor in the record, and the observer's captions about it. */
@@ -67,7 +67,7 @@ function contradictions(inferred: readonly StepSummary[], recorded: readonly Ste
 
 /** Expects that every inferred step is among those that the record traces to the same input. */
 function expectAgreement(
-  from: Observer,
+  from: AttachedObserver,
   request: StoryRequest,
   input: StoryAnchor,
 ): readonly StepSummary[] {
@@ -98,13 +98,13 @@ describe('an observer of the API', () => {
       'Deployment web was created (field manager kubectl-create).',
       'web runs nginx:1.27 in 2 pods.',
     ])
-    const lagging = new Observer(runner.scenario, seconds(40))
+    const lagging = new AttachedObserver(runner.scenario, seconds(40))
     const scaled = enter('kubectl scale deployment web --replicas 4')
     expect(scaled.texts[0]).toBe('web was scaled up from 2 to 4 pods (field manager kubectl).')
     for (const { first, anchor } of [created, scaled]) {
       expect(countPods(expectAgreement(observer, follow(first), anchor), 'create')).toBe(2)
     }
-    for (const other of [new Observer(runner.scenario), lagging]) {
+    for (const other of [new AttachedObserver(runner.scenario), lagging]) {
       expect(countPods(expectAgreement(other, follow(web), scaled.anchor), 'create')).toBe(2)
     }
   })
@@ -117,7 +117,7 @@ describe('an observer of the API', () => {
     ])
     const watched = expectAgreement(observer, follow(first), anchor)
     expect([countPods(watched, 'create'), countPods(watched, 'delete')]).toEqual([4, 4])
-    const late = new Observer(runner.scenario)
+    const late = new AttachedObserver(runner.scenario)
     expect(late.captions()).toEqual([])
     expect(countPods(expectAgreement(late, follow(web), anchor), 'create')).toBe(4)
   })
@@ -138,7 +138,7 @@ describe('an observer of the API', () => {
     expect(texts[0]).toBe('worker-2 has sent no heartbeat, so it is NotReady.')
     expect(texts.at(-1)).toContain('replaced on worker-1')
     expect(countPods(expectAgreement(observer, follow(first), anchor), 'create')).toBeGreaterThan(0)
-    for (const from of [observer, new Observer(runner.scenario)]) {
+    for (const from of [observer, new AttachedObserver(runner.scenario)]) {
       const [cause] = expectAgreement(from, whyState(runner.newest('Pod')), anchor)
       expect(cause).toMatchObject({ verb: 'notReady', object: { name: 'worker-2' } })
     }

@@ -10,7 +10,7 @@ import type { Micros } from '#engine/sim/time'
 import type { Scenario } from '../scenario/scenario'
 
 /** Lists and watches a simulated cluster as the attached page would, and uses none of its causes. */
-export class Observer {
+export class AttachedObserver {
   readonly narration = new ObservedNarration()
   readonly stories: InferredStories
   readonly #scenario: Scenario

@@ -4,7 +4,7 @@ import type { Service } from '#engine/api/generated/core-v1'
 import { DEPLOYMENTS, SERVICES } from '#engine/api/resources'
 import type { Random } from '#engine/sim/random'
 import type { Scenario } from '../scenario/scenario'
-import { type Fault, randomDuration, tryCommand } from './faults'
+import { type SwarmFault, randomDuration, tryCommand } from './faults'
 import { anyStoredObject, patchRequest, type WorkloadAction } from './workload'
 
 function anyInstance(c: Scenario, random: Random, prefix: string): string {
@@ -14,7 +14,7 @@ function anyInstance(c: Scenario, random: Random, prefix: string): string {
 }
 
 const cloudApiFault =
-  (state: 'failing' | 'throttled'): Fault =>
+  (state: 'failing' | 'throttled'): SwarmFault =>
   (c, random, heal) => {
     tryCommand(c, { type: 'setCloudApi', state })
     heal(randomDuration(random), () => tryCommand(c, { type: 'setCloudApi', state: 'ok' }))
@@ -23,7 +23,7 @@ const cloudApiFault =
 /**
  * The faults that are specific to a cloud provider. Cloud runs use them in addition to `faults`.
  */
-export const cloudFaults: Readonly<Record<string, Fault>> = {
+export const cloudFaults: Readonly<Record<string, SwarmFault>> = {
   failApi: cloudApiFault('failing'),
   throttleApi: cloudApiFault('throttled'),
   deleteInstance: (c, random) =>

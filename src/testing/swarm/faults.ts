@@ -5,7 +5,7 @@ import { observerName } from '../checkers/observer'
 import type { Scenario } from '../scenario/scenario'
 
 /** Injects a fault. If the fault must be undone later, it schedules that by calling `heal`. */
-export type Fault = (
+export type SwarmFault = (
   c: Scenario,
   random: Random,
   heal: (after: Micros, undo: () => void) => void,
@@ -20,7 +20,7 @@ const controlPlaneProcesses = [
 const nodeProcesses = ['kubelet', 'kube-proxy', 'containerd'] as const
 
 /** The kinds of fault that the swarm injects. Each run enables a random half of them. */
-export const faults: Readonly<Record<string, Fault>> = {
+export const faults: Readonly<Record<string, SwarmFault>> = {
   powerOffAbrupt: (c, random, heal) => powerOff(c, random, heal, 'abrupt'),
   powerOffGraceful: (c, random, heal) => powerOff(c, random, heal, 'graceful'),
   isolate(c, random, heal) {

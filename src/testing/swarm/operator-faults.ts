@@ -4,7 +4,7 @@ import type { Future } from '#engine/sim/task'
 import { seconds } from '#engine/sim/time'
 import type { InvariantReporter } from '../checkers/reporter'
 import type { Scenario } from '../scenario/scenario'
-import { anyMaster, anyNode, type Fault } from './faults'
+import { anyMaster, anyNode, type SwarmFault } from './faults'
 
 interface Change {
   readonly pickMachine: typeof anyNode
@@ -63,7 +63,7 @@ const changes: readonly Change[] = [
 ]
 
 /** Makes random changes on machines, and remembers how to undo them. */
-export class Operator {
+export class RandomOperator {
   readonly #c: Scenario
   readonly #reporter: InvariantReporter
   readonly #undoLines = new Set<string>()
@@ -74,7 +74,7 @@ export class Operator {
     this.#reporter = reporter
   }
 
-  readonly fault: Fault = (c, random, heal) => {
+  readonly fault: SwarmFault = (c, random, heal) => {
     const { pickMachine, apply, undo } = changes[random.below(changes.length)]!
     const machine = pickMachine(c, random)
     const overSsh = (script: string) => `ssh root@${machine} '${script}'`

@@ -6,7 +6,7 @@ import { apiServerPort } from '#engine/client/wire'
 import { balancerName } from '#engine/cluster/addresses'
 import { administrator } from '#engine/cluster/outside'
 import { defaultSpec } from '#engine/lab/spec/spec'
-import type { Process, ProcessEnv } from '#engine/sim/process'
+import type { MachineProcess, ProcessEnv } from '#engine/sim/process'
 import { type Task, wait } from '#engine/sim/task'
 import { type Micros, millis, seconds } from '#engine/sim/time'
 import type { InvariantReporter } from '../checkers/reporter'
@@ -32,7 +32,7 @@ const pauseAfterUnknown: Micros = seconds(4)
  * that reads, writes and updates by resourceVersion are linearizable, and A3 that no update is
  * lost.
  */
-export class Registers implements Process {
+export class Registers implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #servers: readonly string[]
   readonly #reporter: InvariantReporter

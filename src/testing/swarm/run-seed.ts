@@ -30,9 +30,9 @@ import { nameOf, StoredObjects } from '../checkers/stored-objects'
 import { checkerTls } from '../etcd/peers'
 import { type Scenario, scenario } from '../scenario/scenario'
 import { cloudActions, cloudFaults } from './cloud'
-import { type Fault, faults, healAll } from './faults'
+import { type SwarmFault, faults, healAll } from './faults'
 import { MemberReplacement } from './member-replacement'
-import { Operator } from './operator-faults'
+import { RandomOperator } from './operator-faults'
 import { Registers } from './registers'
 import { randomCreateRequest, type WorkloadAction, workloadActions } from './workload'
 
@@ -100,13 +100,13 @@ export function reportOf(c: Scenario, reporter?: InvariantReporter): SeedReport 
 }
 
 /** Where the machines of a swarm run are hosted. */
-export type Site = 'bare metal' | 'cloud'
+export type SwarmSite = 'bare metal' | 'cloud'
 
 /**
  * Runs the swarm test for one seed. Throws if an invariant is violated or the cluster does not
  * converge.
  */
-export function runSeed(seed: number, site: Site = 'bare metal'): SeedReport {
+export function runSeed(seed: number, site: SwarmSite = 'bare metal'): SeedReport {
   return new SwarmRun(seed, site).run()
 }
 
@@ -118,8 +118,8 @@ class SwarmRun {
   readonly #raftRules: RaftRules
   readonly #runtimeRules: RuntimeRules
   readonly #cloudEvents: CloudEventCounter | undefined
-  readonly #operator: Operator
-  readonly #faults: readonly Fault[]
+  readonly #operator: RandomOperator
+  readonly #faults: readonly SwarmFault[]
   readonly #actions: readonly WorkloadAction[]
   readonly #incarnations = new Map<string, { program: unknown; incarnation: number }>()
   #observer: Observer | undefined
@@ -127,7 +127,7 @@ class SwarmRun {
   #replacement: MemberReplacement | undefined
   #heals: { at: Micros; undo: () => void }[] = []
 
-  constructor(seed: number, site: Site) {
+  constructor(seed: number, site: SwarmSite) {
     const isCloud = site === 'cloud'
     const random = randomStream(seed, isCloud ? 'swarm/cloud' : 'swarm')
     this.#random = random
@@ -149,15 +149,15 @@ class SwarmRun {
     this.#runtimeRules = new RuntimeRules(this.#reporter, this.#c.sim)
     this.#cloudEvents = isCloud ? new CloudEventCounter(this.#reporter) : undefined
     const { masters, hosted } = this.#c.spec
-    const replaceMember: Fault = () => this.#replacement?.start(random.between(1, masters))
-    this.#operator = new Operator(this.#c, this.#reporter)
+    const replaceMember: SwarmFault = () => this.#replacement?.start(random.between(1, masters))
+    this.#operator = new RandomOperator(this.#c, this.#reporter)
     this.#faults = [
       ...randomHalf(faults),
       ...(isCloud ? randomHalf(cloudFaults) : []),
       ...(masters >= 3 && !hosted && seed % 4 !== 0 ? [replaceMember] : []),
       ...(hosted
         ? []
-        : Array<Fault>(operatorWeights[seed % operatorWeights.length]!).fill(this.#operator.fault)),
+        : Array<SwarmFault>(operatorWeights[seed % operatorWeights.length]!).fill(this.#operator.fault)),
     ]
     this.#actions = [
       ...randomHalf(workloadActions),

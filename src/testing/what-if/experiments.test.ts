@@ -5,7 +5,7 @@ import { findLesson } from '#teaching/lessons/catalog'
 import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { playToStep } from '#teaching/lessons/play/play-to-step'
 import { specForStart } from '#teaching/lessons/play/start'
-import { experimentKinds, type Outcome, type Report } from '#teaching/what-if/report'
+import { experimentKinds, type VisitOutcome, type Report } from '#teaching/what-if/report'
 import { findShortcut } from '#teaching/what-if/shortcut'
 import { omissionsIn } from '#teaching/what-if/text/report-text'
 import { titleOf } from '#teaching/what-if/text/spot-text'
@@ -60,7 +60,7 @@ describe('an app with one replica', () => {
     ['leader', off(leader), /don't need the control plane/],
     ['quorum', off('master-1 master-2'), /don't need the control plane/],
   ])('measures %s as it goes by hand', async (kind, line, cause) => {
-    const outcome = rowOf(report, kind).outcome as Outcome
+    const outcome = rowOf(report, kind).outcome as VisitOutcome
     const copy = startEngine({}, await engine.run())
     await copy.command([
       { type: 'startTraffic', ...report.visit, perSecond: 2 },

@@ -9,7 +9,7 @@ import {
 } from '#engine/lab/spec/spec'
 import { Engine } from '#hosts/worker/engine'
 import { replyTo } from '#hosts/worker/trial-engine'
-import { Pool } from '#teaching/what-if/pool'
+import { TrialPool } from '#teaching/what-if/pool'
 import type { Report } from '#teaching/what-if/report'
 import { type ReportOptions, runReport } from '#teaching/what-if/run-report'
 
@@ -18,7 +18,7 @@ export const exposed = { service: 'type: NodePort,' }
 /** The spec of a cluster that boots quickly. */
 export const small = { masters: 1, zones: [], storage: true }
 
-export const localPool = (): Pool => new Pool(() => ({ run: replyTo, close() {} }), 1)
+export const localPool = (): TrialPool => new TrialPool(() => ({ run: replyTo, close() {} }), 1)
 
 /** The cluster has only the add-ons that `changes` names, because every trial boots it again. */
 export function startEngine(changes: Partial<ClusterSpec> = {}, past?: RunHistory): Engine {

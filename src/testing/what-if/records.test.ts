@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { seconds } from '#engine/sim/time'
 import type { Engine } from '#hosts/worker/engine'
 import { hostOf } from '#hosts/worker/trial-engine'
-import type { Store } from '#teaching/what-if/databases'
+import type { DataStore } from '#teaching/what-if/databases'
 import { AppObjects } from '#teaching/what-if/trials/app-objects'
 import { readRecords, writeRecords } from '#teaching/what-if/trials/data/records'
 import { findSharedDirectories } from '#teaching/what-if/trials/data/shared-directory'
@@ -50,7 +50,7 @@ function store(name: string, [image, port]: readonly [string, number], options: 
 const write = (engine: Engine) =>
   writeRecords(hostOf(engine), new AppObjects(engine.cluster.objects()))
 
-async function experiment(engine: Engine, stores: readonly Store[], line: string) {
+async function experiment(engine: Engine, stores: readonly DataStore[], line: string) {
   const host = hostOf(engine)
   const pods = new PodHistory(host.cluster, new AppObjects(host.cluster.objects()).pods.all())
   const shared = new Set<string>()
@@ -121,7 +121,7 @@ const cases: readonly [image: string, port: number, Options, RegExp][] = [
 ]
 
 describe('after all pods are deleted in a replay', () => {
-  let stores: readonly Store[]
+  let stores: readonly DataStore[]
   let result: Awaited<ReturnType<typeof experiment>>
   beforeAll(async () => {
     const app = cases.map(([image, port, options], i) => store(`s${i}`, [image, port], options))

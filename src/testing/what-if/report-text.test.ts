@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { reportJson } from '#hosts/command/what-if/json'
 import { adviceFor, proposeChanges } from '#teaching/what-if/fixes/propose'
-import type { Finding, Report, Row, TestedWorkload } from '#teaching/what-if/report'
+import type { Finding, Report, ReportRow, TestedWorkload } from '#teaching/what-if/report'
 import { gridOf } from '#teaching/what-if/text/grid'
 import { reportMarkdown } from '#teaching/what-if/text/markdown'
 import { headline, omissionsIn, remainingText } from '#teaching/what-if/text/report-text'
@@ -13,7 +13,7 @@ const workloads = names.map(
   (name) => ({ id: name, name, isMinor: name === 'grafana' }) as TestedWorkload,
 )
 
-function row(subject: string, ...findings: readonly Partial<Finding>[]): Row {
+function row(subject: string, ...findings: readonly Partial<Finding>[]): ReportRow {
   const base = { workload: 'web', flaw: 'one pod', harm: 'down', seconds: 5, cause: '' } as const
   return {
     experiment: {
@@ -45,7 +45,7 @@ function row(subject: string, ...findings: readonly Partial<Finding>[]): Row {
   }
 }
 
-const reportOf = (rows: readonly Row[], notes: readonly string[] = []): Report => ({
+const reportOf = (rows: readonly ReportRow[], notes: readonly string[] = []): Report => ({
   phase: 'done',
   visit: { from: 'internet', url: 'http://shop/' },
   start: { inputs: [], time: 0 },

@@ -2,7 +2,7 @@
 import { toHtml } from 'hast-util-to-html'
 import { type ManualPage, rootFrom } from './pages.ts'
 
-export interface Site {
+export interface ManualSite {
   readonly index: ManualPage
   readonly version: string
   readonly scriptUrl: string
@@ -28,7 +28,7 @@ function navigation(page: ManualPage, index: ManualPage): string {
   return groups.join('\n')
 }
 
-export function layOut(page: ManualPage, { index, version, scriptUrl, styleUrl }: Site): string {
+export function layOut(page: ManualPage, { index, version, scriptUrl, styleUrl }: ManualSite): string {
   const root = rootFrom(page.url)
   return `<!doctype html>
 <html lang="en">

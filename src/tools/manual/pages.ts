@@ -12,7 +12,7 @@ import { gfm } from 'micromark-extension-gfm'
 import { visit } from 'unist-util-visit'
 
 /** A heading, and what follows it up to the next one. */
-export interface Section {
+export interface ManualSection {
   readonly id: string
   readonly depth: number
   readonly title: string
@@ -25,7 +25,7 @@ export interface ManualPage {
   readonly url: string
   readonly html: string
   /** The first has the page's title. */
-  readonly sections: readonly Section[]
+  readonly sections: readonly ManualSection[]
 }
 
 const indexFile = 'docs/README.md'
@@ -77,7 +77,7 @@ function makeCollapsible(paragraph: Element): void {
 /** Adds the files that the page links to or shows to `files`. */
 function convert(file: string, text: string, files: Set<string>): ManualPage {
   const [url, tree, slugger] = [urlOf(file), parse(file, text), new Slugger()]
-  const sections: Section[] = []
+  const sections: ManualSection[] = []
   visit(tree, (node) => {
     const section = sections.at(-1)
     if (node.type === 'heading') {

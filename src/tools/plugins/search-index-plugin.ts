@@ -6,7 +6,7 @@ import type { Plugin } from 'vite'
 import {
   entryOf,
   type SearchIndexFile,
-  type Subject,
+  type SearchItem,
 } from '../../teaching/lessons/search/search-index.ts'
 import { terms } from '../../teaching/lessons/terms/terms.ts'
 import { root } from '../project-files.ts'
@@ -14,7 +14,7 @@ import { summarizeExample } from './example-files-plugin.ts'
 import { fenceOrComment, summarizeLesson } from './lesson-files-plugin.ts'
 
 interface PhrasedSubject {
-  readonly subject: Subject
+  readonly subject: SearchItem
   readonly phrasings: readonly string[]
 }
 

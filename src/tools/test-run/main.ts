@@ -5,15 +5,15 @@
 import { spawnSync } from 'node:child_process'
 import { ensureDependencies } from '../build/install.ts'
 import { root } from '../project-files.ts'
-import { type Result, startBuild, steps } from './test-steps.ts'
-import type { Tier } from './tiers.ts'
+import { type TestCounts, startBuild, steps } from './test-steps.ts'
+import type { TestTier } from './tiers.ts'
 
 await ensureDependencies()
 
-type TimedResult = Result & { seconds: number }
+type TimedResult = TestCounts & { seconds: number }
 
 const staticChecks = ['types', 'lint', 'layers', 'dead-code']
-const tiersByFlag: Record<string, Tier[]> = {
+const tiersByFlag: Record<string, TestTier[]> = {
   '--quick': ['quick'],
   '--slow': ['slow'],
   '--all': ['quick', 'slow'],

@@ -7,13 +7,13 @@ import type { JSONReport } from '@playwright/test/reporter'
 import type { JsonTestResult, JsonTestResults } from 'vitest/node'
 import { listFiles, root } from '../project-files.ts'
 import { ensureChromium, installOtherBrowsers } from './install-browsers.ts'
-import { type Tier, tierProjects } from './tiers.ts'
+import { type TestTier, tierProjects } from './tiers.ts'
 
 /** The exit status and the output of a program. */
 type Exit = { ok: boolean; log: string }
-export type Result = { passed: number; failed: number; output: string }
+export type TestCounts = { passed: number; failed: number; output: string }
 interface Options {
-  tiers: Tier[]
+  tiers: TestTier[]
   /** The branch that `--changed` compares with. */
   changedSince?: string
   onProgress: (message: string) => void
@@ -51,8 +51,8 @@ const countExit = ({ ok, log }: Exit) => ({ passed: Number(ok), failed: Number(!
 async function countReport<Report>(
   reportFile: string,
   start: () => Promise<Exit>,
-  count: (report: Report) => Omit<Result, 'output'>,
-): Promise<Result> {
+  count: (report: Report) => Omit<TestCounts, 'output'>,
+): Promise<TestCounts> {
   await fs.promises.rm(reportFile, { force: true })
   const exit = await start()
   if (!fs.existsSync(reportFile)) return { passed: 0, failed: 1, output: exit.log }
@@ -60,7 +60,7 @@ async function countReport<Report>(
   return { ...counts, failed: Math.max(counts.failed, Number(!exit.ok)), output: exit.log }
 }
 
-const projectFlags = (tiers: Tier[], runner: 'vitest' | 'playwright') =>
+const projectFlags = (tiers: TestTier[], runner: 'vitest' | 'playwright') =>
   tiers.flatMap((tier) => tierProjects[tier][runner]).map((name) => `--project=${name}`)
 
 let build: Promise<Exit> | undefined
@@ -117,7 +117,7 @@ async function lint({ changedSince }: Options) {
 }
 
 /** The steps, in the order of their results. */
-export const steps: Record<string, (options: Options) => Promise<Result>> = {
+export const steps: Record<string, (options: Options) => Promise<TestCounts>> = {
   // The compiler itself checks only what has changed.
   async types() {
     // Checkers repeat each other's work, so more than one pays off only with idle CPUs.

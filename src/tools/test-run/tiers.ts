@@ -13,7 +13,7 @@ export const slowTestFiles = fs
   .trim()
   .split(/\s+/)
 
-export type Tier = 'quick' | 'slow'
+export type TestTier = 'quick' | 'slow'
 
 /** Each tier's projects in vitest.config.ts and in e2e/playwright.config.ts. */
 export const tierProjects = {

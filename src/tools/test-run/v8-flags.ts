@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process'
-import type { Tier } from './tiers.ts'
+import type { TestTier } from './tiers.ts'
 
 /**
  * Returns V8's flags for unit tests, without those that this Node doesn't have. Together they save
  * a quarter of the tests' CPU time.
  */
-export function v8Flags(tier: Tier): string[] {
+export function v8Flags(tier: TestTier): string[] {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   return [
     // Simulations allocate heavily, and run about 6 % faster with a larger young generation.

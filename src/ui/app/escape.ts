@@ -7,7 +7,7 @@ import { closeConnectionTest } from '../commands/connection-test'
 import { shellStore } from '../commands/shell/shell-state'
 import { messageListStore } from '../narrator/message-list-state'
 import type { Session } from '../session/owners/session'
-import type { Source } from '../session/sources/derive'
+import type { DataSource } from '../session/sources/derive'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { storyStore } from '../session/teaching/story-state'
@@ -20,7 +20,7 @@ import { viewStore } from '../session/view/view-settings'
 import { connectionTestStore } from '../session/work/connection-test'
 
 /** `content` returns what is open, or a falsy value. A new value counts as opening the layer again. */
-type Layer = readonly [source: Source, content: () => unknown, close: () => void]
+type Layer = readonly [source: DataSource, content: () => unknown, close: () => void]
 
 /** If several are open from the start, the later ones close first. */
 function layersOf(session: Session): readonly Layer[] {

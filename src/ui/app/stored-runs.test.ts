@@ -10,7 +10,7 @@ import { createStore, getMany, setMany } from 'idb-keyval'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { jsonEqual } from '#engine/std/json-equal'
 import { Engine } from '#hosts/worker/engine'
-import { User } from '../../testing/stored/user'
+import { SimulatedUser } from '../../testing/stored/user'
 import { decodeRunHash } from '../runs/link'
 import { readRun } from '../runs/run-files'
 import { LocksFixture } from '../session/runs/locks-fixture'
@@ -111,7 +111,7 @@ describe.each([
     expect((await session.restoreReport())?.problems).toEqual([])
     const { machines } = await session.state()
     expect(machines.filter(({ power }) => power === 'off')).toMatchObject([{ id: expected.off }])
-    const user = new User(session)
+    const user = new SimulatedUser(session)
     for (const [name, line, output] of expected.asked) {
       // That edit is only in its tab, until the page's terminal saves it before a command.
       if (name === 'app-file-edit') continue
@@ -148,6 +148,6 @@ it('restores the Helm revisions in a link of format 2, without their history', a
   const session = new Engine({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
   await session.booted
   const line = 'helm history shop -o json | jq length; helm get values shop --revision 2 -o json'
-  expect(await new User(session).output(line)).toBe('3\n{"podLabels":{"revision":"r2"}}')
+  expect(await new SimulatedUser(session).output(line)).toBe('3\n{"podLabels":{"revision":"r2"}}')
   session.close()
 })

@@ -3,7 +3,7 @@ import { inGroup, type PageAction } from '../commands/action'
 import { timersOf } from '../kinds/cluster/timers'
 import { needing, supports } from '../session/capabilities'
 import { autoStore, hasAuto } from '../session/engine/auto-state'
-import { allSpeeds, clockModeOf, type Speed } from '../session/engine/clock-mode'
+import { allSpeeds, clockModeOf, type ClockSpeed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { hiddenReason, spoilersOf } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
@@ -12,7 +12,7 @@ import { settle, step, toNextTimer } from './fast-forward'
 import { stepBack, stepFollow, stepForwardByKey } from './next'
 import { changeSpeed, chooseSpeed, setSpeed, speedText, togglePause } from './speed'
 
-const SPEED_KEYS = new Map<Speed | 'auto', string>([
+const SPEED_KEYS = new Map<ClockSpeed | 'auto', string>([
   ['auto', '4'],
   [1, '1'],
   [10, '2'],

@@ -1,7 +1,7 @@
 // What the page shows of the wait that Auto skips, or offers to skip, and of a clock that is too slow.
 
 import { FastForward } from 'lucide-react'
-import type { WaitType } from '#engine/lab/explanations/auto'
+import type { SkippedWaitType } from '#engine/lab/explanations/auto'
 import { countdownText } from '#engine/lab/explanations/caption'
 import { durationText } from '#engine/lab/explanations/words'
 import { useSession } from '../session/owners/contexts'
@@ -52,7 +52,7 @@ function roundedText(micros: number): string {
 }
 
 /** What a wait is for, whatever its cause: a sentence, and what follows it in lighter type. */
-const WAIT_TEXTS: { readonly [type in WaitType]?: readonly [string, string?] } = {
+const WAIT_TEXTS: { readonly [type in SkippedWaitType]?: readonly [string, string?] } = {
   nodeNotReady: ["Kubernetes hasn't noticed yet.", 'It waits for heartbeats that no longer come.'],
   nodeTaint: ['Kubernetes taints only one lost node at a time.'],
   podEviction: [

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import type { LabCommand } from '#engine/lab/commands/commands'
 import { stopClock } from '../commands/clock'
-import type { Speed } from '../session/engine/clock-mode'
+import type { ClockSpeed } from '../session/engine/clock-mode'
 import { sessionWith } from '../session/owners/session-fixture'
 import { togglePause } from './speed'
 
 /** A fake session whose lab state follows the last `speed` command. */
-function clockAt(start: Speed) {
+function clockAt(start: ClockSpeed) {
   const state = { speed: start, activity: start === 0 ? 'paused' : 'playing' }
   const command = async ([first]: readonly LabCommand[]) => {
     if (first?.type === 'speed') state.speed = first.speed

@@ -1,24 +1,24 @@
 import { resumeSpeedStore, stopClock } from '../commands/clock'
 import { runLab } from '../commands/lab'
-import { allSpeeds, isFastForwarding, type Speed } from '../session/engine/clock-mode'
+import { allSpeeds, isFastForwarding, type ClockSpeed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { viewStore } from '../session/view/view-settings'
 
 /** Formats a clock speed: `1/100×`, `10×`, `max`. */
-export function speedText(speed: Speed | 'auto'): string {
+export function speedText(speed: ClockSpeed | 'auto'): string {
   if (speed === 'auto') return 'Auto'
   if (speed === 'max') return 'max'
   return speed > 0 && speed < 1 ? `1/${Math.round(1 / speed)}×` : `${speed}×`
 }
 
-export function setSpeed(session: Session, speed: Speed): void {
+export function setSpeed(session: Session, speed: ClockSpeed): void {
   const lab = session.lab.get()
   if (lab && isFastForwarding(lab)) session.engine.lab.cancel()
   void runLab(session, [{ type: 'speed', speed }])
 }
 
 /** Sets the speed that the user has chosen. Choosing Auto or 1× also decides what 1 means later. */
-export function chooseSpeed(session: Session, speed: Speed | 'auto'): void {
+export function chooseSpeed(session: Session, speed: ClockSpeed | 'auto'): void {
   if (speed === 'auto' || speed === 1) viewStore(session.page).setState({ isAuto: speed !== 1 })
   setSpeed(session, speed === 'auto' ? 1 : speed)
 }

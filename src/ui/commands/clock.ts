@@ -1,7 +1,7 @@
 // Pauses and fast-forwards the clock: the operations that the clock's buttons share with other features.
 import type { CommandResult, LabCommand } from '#engine/lab/commands/commands'
 import { clockText } from '../base/time'
-import type { Speed } from '../session/engine/clock-mode'
+import type { ClockSpeed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 
@@ -18,7 +18,7 @@ export interface FastForward {
 export const fastForwardStore = sessionStore<{ readonly active?: FastForward }>(() => ({}))
 
 /** The speed at which the clock ran before it was paused. */
-export const resumeSpeedStore = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
+export const resumeSpeedStore = sessionStore<{ readonly speed: ClockSpeed }>(() => ({ speed: 1 }))
 
 /**
  * Sends a lab command that advances time, and publishes it as the active fast-forward. Returns its

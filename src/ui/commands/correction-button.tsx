@@ -1,11 +1,11 @@
 import { Button } from '../base/controls/button'
-import type { Problem } from '../kinds/graph/graph'
+import type { GraphProblem } from '../kinds/graph/graph'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { type Correction, editorLinkOf } from '../session/work/editor-link'
 
 /** Returns the edit for a problem's near match. Undefined unless the active tab can be corrected. */
-export function useCorrection(problem: Problem | undefined): Correction | undefined {
+export function useCorrection(problem: GraphProblem | undefined): Correction | undefined {
   const corrections = useValue(editorLinkOf(useSession()).corrections)
   return corrections.find(
     ({ line, right }) => line === problem?.line && right === problem.nearMatch,

@@ -1,4 +1,4 @@
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import { type Session, timeOf } from '../session/owners/session'
 import { goBack } from '../session/runs/rewind'
 
@@ -23,6 +23,6 @@ export async function goBackBefore({ page, engine }: Session, since: number): Pr
   void goBack(page.run, first ? first.at - 1 : since)
 }
 
-function isSpeed(input: Input): boolean {
+function isSpeed(input: RunInput): boolean {
   return 'command' in input && input.command.type === 'speed'
 }

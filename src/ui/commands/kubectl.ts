@@ -13,7 +13,7 @@ import {
   type RunningProgram,
   stripErrorPrefix,
 } from './program'
-import type { Write } from './review/write'
+import type { ReviewedWrite } from './review/write'
 import { shellHistoryStore } from './shell/shell-history'
 import { outdateUndo, whilePending } from './undo-history'
 
@@ -76,7 +76,7 @@ export interface SimulatedProgram extends ProgramBody {
 
 interface ProgramInvocation extends SimulatedProgram {
   /** The same change for a real cluster, where there is no shell and no current namespace. */
-  readonly write: Write
+  readonly write: ReviewedWrite
 }
 
 /** Starts a program on the user's computer, without adding it to the shell history. */
@@ -94,7 +94,7 @@ export function startProgram(
 /** Passes a write to the review, which is loaded on first use. */
 export function startReviewed(
   session: Session,
-  write: Write,
+  write: ReviewedWrite,
   callbacks: ProgramCallbacks,
 ): RunningProgram {
   const stopped = new AbortController()

@@ -3,11 +3,11 @@ import { useEffect, useEffectEvent } from 'react'
 import { reportOf } from '../kinds/cluster/diagnosis'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
-import type { Message } from '../session/view/offer'
+import type { NarratorMessage } from '../session/view/offer'
 import { applyCountStore, latestAction } from '../session/work/latest-action'
 
 /** Whether a less urgent message is shown below the first one, and not only listed. */
-export function isShownBelow(first: Message, { rank }: Message): boolean {
+export function isShownBelow(first: NarratorMessage, { rank }: NarratorMessage): boolean {
   if (rank === 'notice') return first.rank !== 'notice'
   return first.rank === 'result' && (rank === 'prompt' || (rank === 'aside' && !first.problem))
 }

@@ -2,7 +2,7 @@ import type { TrafficResponse } from '#engine/lab/commands/commands'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 
-export interface ServiceResponse {
+export interface ResponseCount {
   /** How many requests the user has sent to this Service, including failed ones. */
   readonly count: number
   readonly url: string
@@ -11,7 +11,7 @@ export interface ServiceResponse {
 
 /** The latest response of each Service, by `namespace/name`. */
 const serviceResponsesStore = sessionStore<{
-  readonly answers: ReadonlyMap<string, ServiceResponse>
+  readonly answers: ReadonlyMap<string, ResponseCount>
 }>(() => ({
   answers: new Map(),
 }))
@@ -32,6 +32,6 @@ export function recordServiceResponse(
   })
 }
 
-export function useServiceResponse(service: string): ServiceResponse | undefined {
+export function useServiceResponse(service: string): ResponseCount | undefined {
   return serviceResponsesStore.use(({ answers: responses }) => responses.get(service))
 }

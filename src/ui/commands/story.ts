@@ -1,5 +1,5 @@
 // Opens and steps the story of the Explain panel, for the editor, the clock and the shortcuts.
-import type { Speed } from '../session/engine/clock-mode'
+import type { ClockSpeed } from '../session/engine/clock-mode'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'
@@ -13,7 +13,7 @@ interface StoryControlState {
   /** The moves that the user has requested and the story's player hasn't made yet, oldest first. */
   readonly moves: readonly StoryMove[]
   /** The speed to resume when the story closes. Undefined unless the story paused the clock. */
-  readonly resumeSpeed?: Speed | undefined
+  readonly resumeSpeed?: ClockSpeed | undefined
 }
 
 export const storyControlStore = pageStore<StoryControlState>(() => ({ moves: [] }))

@@ -4,7 +4,7 @@ import type { Panel, Tool } from '../session/view/panel-order'
 import { EditorPanel } from './editor-panel'
 import { TabStrip, type ToolTab } from './tabs/tab-strip'
 
-export interface Props {
+export interface EditorTabsProps {
   /** Whether the editor is open, even if behind another tab. */
   readonly hasEditor: boolean
   /** Whether the terminal has taken the whole panel's place. */
@@ -23,7 +23,7 @@ export interface Props {
  * The side panel: a tab for the lesson, each manifest and each open tool. The tabs behind stay mounted,
  * so that an Apply goes on and a story keeps its position.
  */
-export default function EditorTabs(props: Props) {
+export default function EditorTabs(props: EditorTabsProps) {
   const { hasEditor, isCovered, lesson, lessonWidth, hasDetailsBelow, tools, front } = props
   const isLessonBeside = lessonWidth !== undefined
   const isLessonWhole = front === 'lesson' || isLessonBeside

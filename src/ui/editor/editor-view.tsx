@@ -13,7 +13,7 @@ import { directoryOf } from './tabs/tab-storage'
 import { activeTab, tabsStore } from './tabs/tabs'
 import { createPlainEditor } from './text/plain-editor'
 import { repairPastes } from './text/repair-pastes'
-import type { Handover, TextEditor } from './text/text-editor'
+import type { EditorState, TextEditor } from './text/text-editor'
 
 interface Props {
   readonly editor: RefObject<TextEditor | undefined>
@@ -47,7 +47,7 @@ export function EditorView({ editor, isNeeded, children, ...callbacks }: Props) 
   const isEngineLoaded = useIsEngineLoaded()
   const { full, failure } = fullEditorStore.use()
   const isReady = full !== undefined || failure !== undefined
-  const handover = useRef<Handover>(undefined)
+  const handover = useRef<EditorState>(undefined)
   const [{ persistNow, persistSoon, cancel }] = useState(() => createPersister(page, editor))
   const active = tabsStore.use((state) => state.active)
   const shownTabId = useRef(active)

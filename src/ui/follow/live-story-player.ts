@@ -4,7 +4,7 @@ import type { Session } from '../session/owners/session'
 import type { Store } from '../session/owners/stores'
 import { storyStore } from '../session/teaching/story-state'
 import { announce } from '../session/view/announce'
-import { type Playback, type Player, playbackStore, targetOf } from './playback-state'
+import { type Playback, type StoryControls, playbackStore, targetOf } from './playback-state'
 import { endText } from './story-text'
 
 /** After a load, the player waits this many times its duration, so that a large story can't block the page. */
@@ -14,7 +14,7 @@ const COOLDOWN_FACTOR = 10
  * Plays a story in a session without a clock. The stage always shows the present, and marks the current
  * row's actor and object. The story grows as the cluster changes.
  */
-export class LiveStoryPlayer implements Player {
+export class LiveStoryPlayer implements StoryControls {
   readonly #request: StoryRequest
   readonly #session: Session
   readonly #playback: Store<Playback>

@@ -4,7 +4,7 @@ import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'
 
 /** Loads one story, performs the user's moves in it, and publishes its `Playback`. */
-export interface Player {
+export interface StoryControls {
   open(): Promise<void>
   /** Called when the shown session or its lab state changes. */
   sync(session: Session): void

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { Evidence, FieldChange, StepDetails, StoryRow } from '#engine/lab/explanations/story'
+import type { StepEvidence, FieldChange, StepDetails, StoryRow } from '#engine/lab/explanations/story'
 import { useSession } from '../session/owners/contexts'
 import { playbackStore } from './playback-state'
 import { RequestStages } from './request-stages'
@@ -101,7 +101,7 @@ function DecisionTable({ title, columns, rows }: NonNullable<StepDetails['table'
   )
 }
 
-function EvidenceList({ evidence }: { readonly evidence: readonly Evidence[] }) {
+function EvidenceList({ evidence }: { readonly evidence: readonly StepEvidence[] }) {
   return (
     <dl className="follow-section" data-testid="follow-evidence">
       {evidence.map(({ source, text }) => (

@@ -7,7 +7,7 @@ import { endRewind } from '../session/runs/rewind'
 import { storyStore } from '../session/teaching/story-state'
 import { useFollowDirection } from './actor-close-up'
 import { LiveStoryPlayer } from './live-story-player'
-import { type Player, playbackStore } from './playback-state'
+import { type StoryControls, playbackStore } from './playback-state'
 import { StoryPlayer } from './story-player'
 
 /** How long "Play the rest" stays at each row, which is about the time needed to read its sentence. */
@@ -17,7 +17,7 @@ const ROW_DURATION_MS = 2500
 export default function StoryDriver(): null {
   const session = useSession()
   const request = storyStore.use((state) => state.request)
-  const player = useRef<Player>(undefined)
+  const player = useRef<StoryControls>(undefined)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a player outlives the session that it starts in
   useEffect(() => {
     if (!request) return

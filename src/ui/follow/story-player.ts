@@ -18,7 +18,7 @@ import {
 } from '../session/runs/rewind'
 import { type StoryArrow, storyStore } from '../session/teaching/story-state'
 import { announce } from '../session/view/announce'
-import { hasLastRow, type Playback, type Player, playbackStore, targetOf } from './playback-state'
+import { hasLastRow, type Playback, type StoryControls, playbackStore, targetOf } from './playback-state'
 import { endText } from './story-text'
 
 /** The shortest interval between two reads of a story while the clock runs. */
@@ -28,7 +28,7 @@ const REFRESH_INTERVAL_MS = 300
  * Plays one story. It runs the clock to a new row, and shows an earlier row's recorded moment in a rewind.
  * The session that was shown when the story opened is its source: only there does the story grow.
  */
-export class StoryPlayer implements Player {
+export class StoryPlayer implements StoryControls {
   readonly #page: Page
   readonly #run: Run
   readonly #playback: Store<Playback>

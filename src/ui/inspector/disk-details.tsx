@@ -1,7 +1,7 @@
 // The inspector's sections about disks: for a claim or volume, a pod, and a machine.
 import type { KubeObject } from '#engine/api/object'
 import { memoryText } from '../kinds/machine/capacity'
-import { type Disk, diskOfObject, disksOf } from '../kinds/storage/disks'
+import { type DiskItem, diskOfObject, disksOf } from '../kinds/storage/disks'
 import { backendDiskOf, diskMismatch } from '../kinds/storage/mismatch'
 import { ToneIcon } from '../marks/tone-icon'
 import { subjectOf, subjectOfPath } from '../session/objects/object-path'
@@ -62,7 +62,7 @@ interface ListProps {
 
 /** Lists the disks of a pod or a node. Renders nothing if it has none. */
 export function DiskList({ pod, node }: ListProps) {
-  const isListed = (disk: Disk) => (pod ? disk.pods.includes(pod) : disk.node === node)
+  const isListed = (disk: DiskItem) => (pod ? disk.pods.includes(pod) : disk.node === node)
   const disks = useValue(disksOf(useSession())).filter(isListed)
   if (disks.length === 0) return null
   return (

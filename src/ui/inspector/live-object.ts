@@ -13,7 +13,7 @@ import { schedule } from '../session/objects/reflector'
 import type { ObjectTable } from '../session/objects/table'
 import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
-import type { Source } from '../session/sources/derive'
+import type { DataSource } from '../session/sources/derive'
 
 /**
  * The state of one watched object. `since` is the virtual time, in microseconds, at which its
@@ -27,7 +27,7 @@ export type LiveObjectState<T extends KubeObject = KubeObject> =
   /** With `isHidden`, the object may exist, but the user may not read it. */
   | { readonly state: 'absent'; readonly message: string; readonly isHidden?: boolean }
 
-interface LiveSource extends Source {
+interface LiveSource extends DataSource {
   get(): LiveObjectState
 }
 

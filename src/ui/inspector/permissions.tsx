@@ -6,7 +6,7 @@ import type { KubeObject } from '#engine/api/object'
 import {
   type Binding,
   grantsOf,
-  type Policy,
+  type RbacPolicy,
   policyOf,
   roleOf,
   serviceAccountUser,
@@ -25,7 +25,7 @@ import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 interface Props<T> {
   readonly object: T
-  readonly policy: Policy
+  readonly policy: RbacPolicy
   readonly bindings: readonly Binding[]
 }
 
@@ -176,7 +176,7 @@ function SubjectLine({
   )
 }
 
-function BoundRules({ policy, binding }: { readonly policy: Policy; readonly binding: Binding }) {
+function BoundRules({ policy, binding }: { readonly policy: RbacPolicy; readonly binding: Binding }) {
   const role = roleOf(policy, binding)
   const { kind, name } = binding.roleRef
   const blindSpot = useBlindSpot(kind === 'Role' ? ROLES : CLUSTERROLES, binding.metadata.namespace)

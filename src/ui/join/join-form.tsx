@@ -1,22 +1,22 @@
 import { type FormEvent, useState } from 'react'
 import { normalizeCode } from '#teaching/live-class/code'
 import { NAME_LENGTH_MAX } from '#teaching/live-class/limits'
-import type { Membership } from '#teaching/live-class/membership'
+import type { StudentMembership } from '#teaching/live-class/membership'
 import { Button } from '../base/controls/button'
 import { membershipFor } from '../base/modes/class-members'
 
-export interface Entry {
+export interface JoinEntry {
   readonly name: string
   readonly code: string
 }
 
 interface Props {
-  readonly initial: Entry
+  readonly initial: JoinEntry
   /** Whether the relay has refused the initial code. */
   readonly isCodeWrong?: boolean
   /** Set if the form corrects this student's name. */
-  readonly renamed?: Membership
-  onJoin(entry: Entry): void
+  readonly renamed?: StudentMembership
+  onJoin(entry: JoinEntry): void
 }
 
 export function JoinForm({ initial, isCodeWrong, renamed, onJoin }: Props) {

@@ -4,7 +4,7 @@ import './class.css'
 import { createRoot } from 'react-dom/client'
 import { create } from 'zustand'
 import { normalizeCode } from '#teaching/live-class/code'
-import type { Membership } from '#teaching/live-class/membership'
+import type { StudentMembership } from '#teaching/live-class/membership'
 import type { StudentClient } from '#teaching/live-class/student-client'
 import {
   findMembership,
@@ -16,7 +16,7 @@ import { studentScope } from '../base/modes/class-mode'
 import { navigateAs, setTabStudent, takeTabStudent } from '../base/modes/tab-student'
 import { writeSetting } from '../base/saved-data'
 import { supportTranslation } from '../base/translation/detect-translator'
-import { type Entry, JoinForm } from './join-form'
+import { type JoinEntry, JoinForm } from './join-form'
 import { connectStudent } from './memberships'
 import { KnownStudents, ProgressPicker } from './returning'
 import { Seat } from './seat'
@@ -25,7 +25,7 @@ import { Seat } from './seat'
 const LAPTOP_QUERY = '(min-width: 900px) and (min-height: 500px)'
 
 interface JoinState {
-  readonly entry: Entry
+  readonly entry: JoinEntry
   readonly isCodeWrong?: boolean
   /** Undefined while the form is shown. */
   readonly joined?: { readonly client: StudentClient; leave(): void }
@@ -37,7 +37,7 @@ const playgroundFragment = studentScope ? location.hash : ''
 const useJoinState = create<JoinState>(() => ({ entry: { name: '', code: linkedCode } }))
 
 function connect(
-  membership: Membership,
+  membership: StudentMembership,
   leadsToPlayground = matchMedia(LAPTOP_QUERY).matches,
 ): void {
   const { name, code } = membership

@@ -1,9 +1,9 @@
 // A student's connection to the class.
 
 import { CODE_LENGTH, randomCode } from '#teaching/live-class/code'
-import type { Membership } from '#teaching/live-class/membership'
+import type { StudentMembership } from '#teaching/live-class/membership'
 import { RELAY_PATH } from '#teaching/live-class/messages'
-import { type Playground, StudentClient } from '#teaching/live-class/student-client'
+import { type ClusterPage, StudentClient } from '#teaching/live-class/student-client'
 import { findMembership, scopeOf, writeMembership } from '../base/modes/class-members'
 import { readSetting, writeSetting } from '../base/saved-data'
 
@@ -16,9 +16,9 @@ export function openRelaySocket(): WebSocket {
 
 /** Connects until `signal` aborts. Of a student's tabs, the one that had the focus last is connected. */
 export function connectStudent(
-  membership: Membership,
+  membership: StudentMembership,
   signal: AbortSignal,
-  playground?: Playground,
+  playground?: ClusterPage,
 ): StudentClient {
   const browser = readSetting('browser') || newBrowserId
   writeSetting('browser', browser)

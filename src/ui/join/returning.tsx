@@ -1,13 +1,13 @@
 // The ways back to a student's seat: on this computer, and from another one.
 import { useRef, useState } from 'react'
-import type { Membership } from '#teaching/live-class/membership'
+import type { StudentMembership } from '#teaching/live-class/membership'
 import { Button } from '../base/controls/button'
 import { carryProgress } from '../base/modes/carried-progress'
 import { findMembership, readMemberships, scopeOf } from '../base/modes/class-members'
 
 interface Props {
   readonly code: string
-  onChoose(student: Membership): void
+  onChoose(student: StudentMembership): void
 }
 
 export function KnownStudents({ code, onChoose }: Props) {

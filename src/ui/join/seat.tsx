@@ -7,7 +7,7 @@ import { navigateAs } from '../base/modes/tab-student'
 import { Ballot } from './ballot'
 import { ClassStatus } from './class-status'
 import { HelpToggle } from './help-toggle'
-import { type Entry, JoinForm } from './join-form'
+import { type JoinEntry, JoinForm } from './join-form'
 
 /** The light page after Join. */
 export function Seat({ client, onLeave }: { readonly client: StudentClient; onLeave(): void }) {
@@ -15,7 +15,7 @@ export function Seat({ client, onLeave }: { readonly client: StudentClient; onLe
   const { name, seat } = membership
   const isIdle = status === 'connected' && !board.poll
   const [isRenaming, setIsRenaming] = useState(false)
-  const rename = (entry: Entry) => {
+  const rename = (entry: JoinEntry) => {
     client.update({ name: entry.name })
     setIsRenaming(false)
   }

@@ -5,8 +5,8 @@ export interface FieldFigure {
   /** The field's own name. */
   readonly field: string
   readonly value: string
-  readonly steps?: readonly Step[]
-  readonly meters?: readonly Meter[]
+  readonly steps?: readonly FigureStep[]
+  readonly meters?: readonly FigureMeter[]
   /** The objects that the field is about, such as a CronJob's Jobs. */
   readonly tags?: readonly { readonly text: string; readonly tone: Tone }[]
   /** The rule or the cause. It is left out while the page hides explanations. */
@@ -14,10 +14,10 @@ export interface FieldFigure {
 }
 
 /** A box in a row. */
-export interface Step {
+export interface FigureStep {
   readonly label: string
   readonly text?: string | undefined
-  readonly results?: readonly Result[] | undefined
+  readonly results?: readonly FigureResult[] | undefined
   readonly note?: string | undefined
   readonly tone?: Tone | undefined
   /** Whether it isn't set, or has no effect. */
@@ -29,13 +29,13 @@ export interface Step {
 }
 
 /** One result of a probe. */
-export interface Result {
+export interface FigureResult {
   readonly number: number
   readonly isSuccess: boolean
 }
 
 /** A count or an amount against its bound. */
-export interface Meter {
+export interface FigureMeter {
   readonly label: string
   readonly text: string
   readonly value: number

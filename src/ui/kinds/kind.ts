@@ -20,7 +20,7 @@ export interface Kind<T extends KubeObject = KubeObject> {
   /** Returns rows that compare the object's desired and observed state. */
   comparison?(object: T, related: RelatedObjects): readonly Comparison[]
   /** Returns how many of the object's pods are ready or have succeeded, and how many should be. */
-  progress?(object: T): Progress
+  progress?(object: T): KindProgress
   /** The kinds other than Pod whose objects the kind's methods read from `related`. */
   readonly relatedKinds?: readonly ResourceRef[]
   /** Explanations of the kind's conditions, keyed by condition type. */
@@ -99,7 +99,7 @@ export interface Comparison {
   readonly matches?: boolean
 }
 
-export interface Progress {
+export interface KindProgress {
   readonly done: number
   readonly desired: number
   readonly label: 'ready' | 'succeeded'

@@ -11,17 +11,17 @@ import { progressStore } from './progress'
 import { challengesToDraw, isFinished } from './suggestions'
 import { OpeningTask } from './switch-run'
 
-export interface Course extends CatalogCourse {
+export interface ListedCourse extends CatalogCourse {
   /** The title for the narrow line above a lesson. */
   readonly shortTitle: string
 }
 
-export const courses: readonly Course[] = catalog.map((course) => ({
+export const courses: readonly ListedCourse[] = catalog.map((course) => ({
   ...course,
   shortTitle: course.id === 'basics' ? 'The basics' : course.title,
 }))
 
-export function lessonsOf(kind: Course['kind']): readonly CatalogLesson[] {
+export function lessonsOf(kind: ListedCourse['kind']): readonly CatalogLesson[] {
   return courses.flatMap((course) => (course.kind === kind ? course.lessons : []))
 }
 
@@ -29,7 +29,7 @@ export function lessonsOf(kind: Course['kind']): readonly CatalogLesson[] {
 const sequence = [...lessonsOf('lesson'), ...lessonsOf('challenge')]
 
 interface CoursePosition {
-  readonly course: Course
+  readonly course: ListedCourse
   readonly index: number
   /** The following lesson, which may be in the next course. Undefined after the last one. */
   readonly next: CatalogLesson | undefined

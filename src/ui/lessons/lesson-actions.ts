@@ -8,7 +8,7 @@ import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
 import { cancelReplay, endRewind } from '../session/runs/rewind'
 import {
-  type Answer,
+  type PredictedChoice,
   hasSolution,
   lessonStore,
   phaseOf,
@@ -46,7 +46,7 @@ export async function resumeClock(page: Page): Promise<void> {
 }
 
 /** Records the prediction, which reveals the rest of the step and runs the clock. */
-export function answerQuestion(page: Page, answer: Answer): void {
+export function answerQuestion(page: Page, answer: PredictedChoice): void {
   const { open } = lessonStore(page).getState()
   if (!open || phaseOf(open) !== 'question') return
   if (answer !== 'skipped') {

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a lesson's text never changes order
 import './lesson-text.css'
 import type { ReactNode } from 'react'
-import type { Block, Inline, Move, Text } from '#teaching/lessons/format/lesson'
+import type { TextBlock, Inline, Move, Text } from '#teaching/lessons/format/lesson'
 import { BrowserLink } from './browser-link'
 
 interface Props {
@@ -22,7 +22,7 @@ export function LessonText({ text, renderMove }: Props) {
   )
 }
 
-function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly block: Block }) {
+function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly block: TextBlock }) {
   if (block.type === 'paragraph') {
     return (
       <p>
@@ -64,7 +64,7 @@ function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly
   )
 }
 
-function Table({ rows }: Pick<Extract<Block, { type: 'table' }>, 'rows'>) {
+function Table({ rows }: Pick<Extract<TextBlock, { type: 'table' }>, 'rows'>) {
   const [head, ...body] = rows.map((cells, row) => {
     const Cell = row === 0 ? 'th' : 'td'
     return (

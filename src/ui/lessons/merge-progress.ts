@@ -6,11 +6,11 @@ import {
   mergeAttempts,
   mergeStep,
   noStepProgress,
-  type Progress,
+  type StoredProgress,
 } from './progress-format'
 
 /** Combines the changes that this page and another tab have each made to `base`. */
-export function mergeProgress(base: Progress, own: Progress, theirs: Progress): Progress {
+export function mergeProgress(base: StoredProgress, own: StoredProgress, theirs: StoredProgress): StoredProgress {
   const changed = Object.entries(own.lessons).flatMap(([id, lesson]) => {
     const [before, other] = [lessonProgressOf(base, id), lessonProgressOf(theirs, id)]
     if (jsonEqual(lesson, before)) return []

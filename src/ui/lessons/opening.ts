@@ -39,7 +39,7 @@ import { returnToPresent } from './lesson-actions'
 import { progressIn } from './progress'
 import { isRunOf, newCluster, resumedRun, rewoundRun, runAfterProof, waitUntilUp } from './setups'
 import { loadRunFile } from './stored-run-file'
-import { OpeningTask, type Subject, switchToLessonRun, type Target } from './switch-run'
+import { OpeningTask, type LessonIdentity, switchToLessonRun, type SwitchTarget } from './switch-run'
 import { readTabLesson } from './tab-lesson'
 import { leaveLesson, statusIn } from './track-lesson'
 import {
@@ -83,7 +83,7 @@ export async function openLesson(page: Page, source: LessonSource, step?: number
 }
 
 /** Continues the attempt in a step's cluster. If its run is gone, the step's proof takes its place. */
-async function resume(task: OpeningTask, subject: Subject, step: number): Promise<void> {
+async function resume(task: OpeningTask, subject: LessonIdentity, step: number): Promise<void> {
   const { page } = task
   const { source, lesson } = subject
   const first = originOf(lesson, step).firstStep
@@ -107,7 +107,7 @@ async function resume(task: OpeningTask, subject: Subject, step: number): Promis
  * Shows the user's earlier work, and returns whether all of it was repeated. If its replay fails, `step`
  * begins in a new cluster, so that the lesson still opens.
  */
-async function switchToRecording(task: OpeningTask, target: Target, step: number) {
+async function switchToRecording(task: OpeningTask, target: SwitchTarget, step: number) {
   const { page } = task
   const played = await switchToLessonRun(task, target)
   const cause = played?.problem?.message ?? played?.divergence
@@ -131,7 +131,7 @@ async function switchToRecording(task: OpeningTask, target: Target, step: number
  */
 async function dropRefutedProof(
   page: Page,
-  { source, lesson }: Subject,
+  { source, lesson }: LessonIdentity,
   replayed: RunFile,
 ): Promise<void> {
   const { open } = lessonStore(page).getState()
@@ -157,7 +157,7 @@ async function dropRefutedProof(
 }
 
 /** Begins a step in another cluster. A proof leads past the earlier steps that have no solution. */
-async function beginAt(task: OpeningTask, subject: Subject, wanted: number): Promise<void> {
+async function beginAt(task: OpeningTask, subject: LessonIdentity, wanted: number): Promise<void> {
   const { page } = task
   const { lesson } = subject
   const proof = proofOnTheWay(subject, originOf(lesson, wanted).firstStep, wanted)
@@ -172,7 +172,7 @@ async function beginAt(task: OpeningTask, subject: Subject, wanted: number): Pro
 }
 
 /** False if the setup failed or was cancelled. */
-async function beginInNewCluster(task: OpeningTask, subject: Subject, wanted: number) {
+async function beginInNewCluster(task: OpeningTask, subject: LessonIdentity, wanted: number) {
   const { page } = task
   const { source, lesson } = subject.lesson.exam ? withNextExamVariant(page, subject) : subject
   const step = lastReachableStep(page, lesson, originOf(lesson, wanted).firstStep, wanted)
@@ -188,7 +188,7 @@ async function beginInNewCluster(task: OpeningTask, subject: Subject, wanted: nu
 }
 
 /** The proof of the last earned step without a solution, from `first` to just before `wanted`. */
-function proofOnTheWay({ source, lesson }: Subject, first: number, wanted: number) {
+function proofOnTheWay({ source, lesson }: LessonIdentity, first: number, wanted: number) {
   return proofsOf(source.id).findLast(
     ({ step }) => step >= first && step < wanted && !isPlayable(lesson.steps[step]!),
   )
@@ -304,7 +304,7 @@ export async function continueAfterReload(page: Page): Promise<void> {
 /** Opens the lesson on the run that the tab already holds. False if that is no run of the lesson. */
 async function adoptCurrentRun(
   task: OpeningTask,
-  subject: Subject,
+  subject: LessonIdentity,
   viewOf: (step: number) => StepView,
 ): Promise<boolean> {
   const { page } = task
@@ -324,8 +324,8 @@ async function adoptCurrentRun(
 /** Undefined if the task ends first: a prediction from an earlier revision needs a download. */
 async function loadStoredViews(
   task: OpeningTask,
-  { source, lesson }: Subject,
-): Promise<Target['viewOf'] | undefined> {
+  { source, lesson }: LessonIdentity,
+): Promise<SwitchTarget['viewOf'] | undefined> {
   const { page } = task
   const choices = predictedChoices(lesson, progressIn(page, source.id).steps)
   const answers = await task.waitForDownload(choices)

@@ -6,7 +6,7 @@ import { variantOf } from '#teaching/lessons/format/variant-number'
 
 export const PROGRESS_FORMAT = 3
 
-export interface StepProgress {
+export interface StoredStep {
   /** Whether the user has solved the step. A result also needs its proof. */
   readonly isDone: boolean
   /** The position of the first choice that the user predicted. Undefined if there was none. */
@@ -64,7 +64,7 @@ export interface LessonProgress {
   /** The revision that the user finished, or else opened last. Undefined if it is from format 1. */
   readonly revision?: string | undefined
   /** The steps that the user has worked on, by their position in the lesson. */
-  readonly steps: { readonly [step: number]: StepProgress }
+  readonly steps: { readonly [step: number]: StoredStep }
   /** The latest run for each `Start`, by the position of its first step. */
   readonly runs: { readonly [step: number]: AttemptRun }
   /** The position of the step that was open last. */
@@ -86,7 +86,7 @@ export interface LessonProgress {
   readonly score?: StoredScore | undefined
 }
 
-export interface Progress {
+export interface StoredProgress {
   readonly format: typeof PROGRESS_FORMAT
   /**
    * The variant of each lesson that the user begins. Opening a progress file replaces it.
@@ -96,9 +96,9 @@ export interface Progress {
   readonly lessons: { readonly [id: string]: LessonProgress }
 }
 
-export const noProgress: Progress = { format: PROGRESS_FORMAT, lessons: {} }
+export const noProgress: StoredProgress = { format: PROGRESS_FORMAT, lessons: {} }
 export const noLessonProgress: LessonProgress = { steps: {}, runs: {}, latestStep: 0 }
-export const noStepProgress: StepProgress = { isDone: false, hintsUsed: 0, isSolutionShown: false }
+export const noStepProgress: StoredStep = { isDone: false, hintsUsed: 0, isSolutionShown: false }
 
 type Fields = { readonly [name: string]: unknown }
 
@@ -116,7 +116,7 @@ export function stringOf(value: unknown): string | undefined {
 }
 
 /** Validates stored progress, and drops its damaged parts. Undefined if its format is unknown. */
-export function parseProgress(json: unknown): Progress | undefined {
+export function parseProgress(json: unknown): StoredProgress | undefined {
   const { format, variant, lessons } = fieldsOf(json)
   if (format !== 1 && format !== 2 && format !== PROGRESS_FORMAT) return undefined
   const entries = Object.entries(fieldsOf(lessons)).map(([id, value]) => [id, parseLesson(value)])
@@ -197,7 +197,7 @@ function parseAttemptRun(json: unknown): AttemptRun | undefined {
   return { id, revision: stringOf(revision), variant: variantOf(variant) }
 }
 
-function parseStep(json: unknown): StepProgress {
+function parseStep(json: unknown): StoredStep {
   const { isDone, prediction, predictedIn, hintsUsed, isSolutionShown } = fieldsOf(json)
   return {
     isDone: isDone === true,
@@ -218,7 +218,7 @@ function parseByStep<T>(json: unknown, parse: (value: unknown) => T | undefined)
   return parsed
 }
 
-export function lessonProgressOf({ lessons }: Progress, id: string): LessonProgress {
+export function lessonProgressOf({ lessons }: StoredProgress, id: string): LessonProgress {
   return Object.hasOwn(lessons, id) ? lessons[id]! : noLessonProgress
 }
 
@@ -227,7 +227,7 @@ export function hasBegun({ revision, steps, runs }: LessonProgress): boolean {
 }
 
 /** Combines two records of one step. The earlier prediction stays, and nothing is undone. */
-export function mergeStep(earlier: StepProgress, later: Partial<StepProgress>): StepProgress {
+export function mergeStep(earlier: StoredStep, later: Partial<StoredStep>): StoredStep {
   return {
     isDone: earlier.isDone || later.isDone === true,
     prediction: earlier.prediction ?? later.prediction,

@@ -13,20 +13,20 @@ import {
   noProgress,
   noStepProgress,
   PROGRESS_FORMAT,
-  type Progress,
+  type StoredProgress,
   parseProgress,
-  type StepProgress,
+  type StoredStep,
 } from './progress-format'
 
-const readProgress = (): Progress => parseProgress(readSetting('progress')) ?? noProgress
+const readProgress = (): StoredProgress => parseProgress(readSetting('progress')) ?? noProgress
 
 /**
  * `base` is the stored progress on which this page's changes build, while `localStorage` doesn't take
  * them. It is undefined if all changes are stored.
  */
-const unstoredOf = perPage<{ base?: Progress | undefined }>(() => ({}))
+const unstoredOf = perPage<{ base?: StoredProgress | undefined }>(() => ({}))
 
-export const progressStore = pageStore<Progress>(readProgress, (store, page) => {
+export const progressStore = pageStore<StoredProgress>(readProgress, (store, page) => {
   const unstored = unstoredOf(page)
   const reload = ({ key }: StorageEvent) => {
     if (key === storageKey('progress') && !unstored.base) store.setState(readProgress(), true)
@@ -43,7 +43,7 @@ export const progressStore = pageStore<Progress>(readProgress, (store, page) => 
  * Applies a change to the stored progress, which another tab may have just written. Progress that a
  * newer version stored is never overwritten.
  */
-export function updateProgress(page: Page, change: (progress: Progress) => Progress): void {
+export function updateProgress(page: Page, change: (progress: StoredProgress) => StoredProgress): void {
   const stored = readSetting('progress')
   const unstored = unstoredOf(page)
   const own = progressStore(page).getState()
@@ -87,7 +87,7 @@ export function recordStep(
   page: Page,
   id: string,
   step: number,
-  changes: Partial<StepProgress>,
+  changes: Partial<StoredStep>,
 ): void {
   updateLessonProgress(page, id, ({ steps }) => ({
     steps: { ...steps, [step]: mergeStep(steps[step] ?? noStepProgress, changes) },

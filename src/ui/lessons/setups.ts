@@ -21,7 +21,7 @@ import { claimNewRunId, claimStoredRun, ENGINE_VERSION } from '../session/runs/t
 import { waitFor } from '../session/sources/wait-for'
 import type { OpenLesson } from '../session/teaching/open-lesson'
 
-export interface Setup {
+export interface LessonSetup {
   readonly run: RunStart & { readonly past: RunHistory }
   /** Plays what follows the run's past. */
   play?(session: Session, setProgress: (fraction: number) => void): Promise<Played>
@@ -47,7 +47,7 @@ interface StepRange {
 const emptyPast: RunHistory = { inputs: [], time: 0 }
 
 /** A new cluster, with the step's `Start` and the solutions of the steps between them. */
-export async function newCluster(lesson: Lesson, step: number): Promise<Setup> {
+export async function newCluster(lesson: Lesson, step: number): Promise<LessonSetup> {
   // With one seed, a class sees the same pod names and leaders as its teacher.
   const spec = specForStart(originOf(lesson, step).start, defaultSpec.seed)
   return {
@@ -69,7 +69,7 @@ export async function newCluster(lesson: Lesson, step: number): Promise<Setup> {
 export async function rewoundRun(
   { lesson, session }: OpenLesson,
   { from, to }: StepRange,
-): Promise<Setup> {
+): Promise<LessonSetup> {
   const { spec, inputs, time } = await session.engine.lab.run()
   const index = inputs.findLastIndex((input) => stepBegunBy(input)?.step === from)
   const begin = inputs[index]
@@ -111,7 +111,7 @@ export async function resumedRun(
   lesson: Lesson,
   { run, revision }: Recording,
   id?: string,
-): Promise<Setup> {
+): Promise<LessonSetup> {
   if (run.engine === ENGINE_VERSION && revision === revisionOf(lesson)) {
     const stored = id === undefined ? undefined : await claimStoredRun(id).catch(() => undefined)
     const past = stored?.past ?? { inputs: run.inputs, time: run.time }
@@ -129,7 +129,7 @@ export async function resumedRun(
 }
 
 /** The user's own solution of a proof's step, and then the lesson's solutions up to the step `to`. */
-export async function runAfterProof(lesson: Lesson, proof: Proof, to: number): Promise<Setup> {
+export async function runAfterProof(lesson: Lesson, proof: Proof, to: number): Promise<LessonSetup> {
   const from = proof.step + 1
   const next = proof.run.inputs.find((input) => stepBegunBy(input)?.step === from)
   const time = next ? next.at - 1 : proof.run.time

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { noLessonProgress, noProgress, noStepProgress, type Progress } from './progress-format'
+import { noLessonProgress, noProgress, noStepProgress, type StoredProgress } from './progress-format'
 import { challengesToDraw, isFinished, suggestLesson } from './suggestions'
 
 const lessons = ['a', 'b', 'c'].map((id) => ({ id, stepCount: 1 }))
 
-function finished(...ids: readonly string[]): Progress {
+function finished(...ids: readonly string[]): StoredProgress {
   const lesson = { ...noLessonProgress, steps: { 0: { ...noStepProgress, isDone: true } } }
   return { ...noProgress, lessons: Object.fromEntries(ids.map((id) => [id, lesson])) }
 }

@@ -1,13 +1,13 @@
 // Chooses the lesson or challenge that the page offers next.
 import { findRevision } from '#teaching/lessons/revisions'
-import { type LessonProgress, lessonProgressOf, type Progress } from './progress-format'
+import { type LessonProgress, lessonProgressOf, type StoredProgress } from './progress-format'
 
 interface Candidate {
   readonly id: string
   readonly stepCount: number
 }
 
-export function countStepsDone(lesson: Candidate, progress: Progress): number {
+export function countStepsDone(lesson: Candidate, progress: StoredProgress): number {
   return Object.entries(lessonProgressOf(progress, lesson.id).steps).filter(
     ([step, { isDone }]) => isDone && Number(step) < lesson.stepCount,
   ).length
@@ -20,7 +20,7 @@ export function hasFinishedRevision(id: string, { revision, steps }: LessonProgr
 }
 
 /** A finished lesson stays finished when it gains a step. An exam is finished once it has a score. */
-export function isFinished(lesson: Candidate, progress: Progress): boolean {
+export function isFinished(lesson: Candidate, progress: StoredProgress): boolean {
   const done = countStepsDone(lesson, progress)
   const { id } = lesson
   if (done === 0) return lessonProgressOf(progress, id).score !== undefined
@@ -33,7 +33,7 @@ export function isFinished(lesson: Candidate, progress: Progress): boolean {
  */
 export function suggestLesson<T extends Candidate>(
   lessons: readonly T[],
-  progress: Progress,
+  progress: StoredProgress,
   openId: string | undefined,
 ): T | undefined {
   const from = [...Object.keys(progress.lessons), openId]
@@ -46,7 +46,7 @@ export function suggestLesson<T extends Candidate>(
 /** The challenges to draw from: not the open one, and only unsolved ones while there are any. */
 export function challengesToDraw<T extends Candidate>(
   challenges: readonly T[],
-  progress: Progress,
+  progress: StoredProgress,
   openId: string | undefined,
 ): readonly T[] {
   const others = challenges.filter(({ id }) => id !== openId)

@@ -20,11 +20,11 @@ import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { clearSitting } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
 import { replaceShadowingTabs } from './lesson-files'
-import { type Played, type Setup, waitUntilUp } from './setups'
+import { type Played, type LessonSetup, waitUntilUp } from './setups'
 import { runFileOf, storeRunFile } from './stored-run-file'
 import { trackLesson } from './track-lesson'
 
-export type Subject = Pick<OpenLesson, 'source' | 'lesson'>
+export type LessonIdentity = Pick<OpenLesson, 'source' | 'lesson'>
 
 /** The share of the progress bar for the boot of a new cluster, whose length isn't known. */
 const BOOT_FRACTION = 0.15
@@ -83,8 +83,8 @@ export class OpeningTask {
   }
 }
 
-export interface Target extends Subject {
-  readonly setup: Setup
+export interface SwitchTarget extends LessonIdentity {
+  readonly setup: LessonSetup
   /** Whether the cluster has none of the user's earlier work. */
   readonly isNewAttempt?: boolean
   /** Returns what the user has already answered and revealed in the step that the run is at. */
@@ -97,7 +97,7 @@ export interface Target extends Subject {
  */
 export async function switchToLessonRun(
   task: OpeningTask,
-  target: Target,
+  target: SwitchTarget,
 ): Promise<Played | undefined> {
   const { page } = task
   const { source, lesson, setup, viewOf } = target
@@ -144,7 +144,7 @@ export async function switchToLessonRun(
 async function runSetup(
   task: OpeningTask,
   session: Session,
-  { run, play }: Setup,
+  { run, play }: LessonSetup,
 ): Promise<Played> {
   const { time: end } = run.past
   const share = end === 0 ? BOOT_FRACTION : play ? 0.5 : 1

@@ -1,9 +1,9 @@
 import { FlaskConical } from 'lucide-react'
 import { Button } from '../base/controls/button'
-import type { Verdict } from './verdict'
+import type { StepVerdict } from './verdict'
 
 interface Props {
-  readonly verdict: Verdict
+  readonly verdict: StepVerdict
   onRetry(): void
 }
 

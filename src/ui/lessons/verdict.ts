@@ -14,7 +14,7 @@ import {
 import { pageStore, perSession } from '../session/owners/stores'
 import type { OpenLesson } from '../session/teaching/open-lesson'
 
-export type Verdict =
+export type StepVerdict =
   /** The step's solution is being played in another cluster. */
   | { readonly type: 'pending' }
   | { readonly type: 'judged'; readonly right: readonly number[] }
@@ -24,7 +24,7 @@ export type Verdict =
 type Attempt = Pick<OpenLesson, 'lesson' | 'session' | 'status'>
 
 /** The verdicts of a session, by step. */
-const verdictsOf = perSession(() => new Map<number, Verdict>())
+const verdictsOf = perSession(() => new Map<number, StepVerdict>())
 
 /** Changes whenever a comparison with a solution ends. */
 export const comparisonsStore = pageStore(() => ({ count: 0 }))
@@ -41,7 +41,7 @@ export function prepareVerdict(attempt: Attempt): void {
   if (!lesson.example && !recordedAnswer(lesson, status.step)) void solutionOf(attempt)
 }
 
-async function compare(attempt: Attempt): Promise<Verdict> {
+async function compare(attempt: Attempt): Promise<StepVerdict> {
   const { lesson, session, status } = attempt
   let captions: readonly Caption[] = []
   const unsubscribe = session.engine.lab.subscribeCaptions((latest) => {
@@ -58,7 +58,7 @@ async function compare(attempt: Attempt): Promise<Verdict> {
 }
 
 /** The first call may start a comparison. Undefined unless the step has a question and is done. */
-export function verdictOf(attempt: Attempt): Verdict | undefined {
+export function verdictOf(attempt: Attempt): StepVerdict | undefined {
   const { lesson, session, status } = attempt
   if (!status.choices?.length) return undefined
   // An example's goals state what its text claims, so its outcome needs no comparison.
@@ -76,11 +76,11 @@ export function verdictOf(attempt: Attempt): Verdict | undefined {
   return verdicts.get(status.step)
 }
 
-export function useVerdict(attempt: Attempt | undefined): Verdict | undefined {
+export function useVerdict(attempt: Attempt | undefined): StepVerdict | undefined {
   comparisonsStore.use()
   return attempt && verdictOf(attempt)
 }
 
 /** Why explains only the outcome of the solution. */
-export const hidesWhy = (verdict: Verdict | undefined): boolean =>
+export const hidesWhy = (verdict: StepVerdict | undefined): boolean =>
   verdict !== undefined && verdict.type !== 'judged'

@@ -2,7 +2,7 @@ import type { AutoscalerReport } from '#engine/api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
 import {
   currentOutlook,
-  type Outlook,
+  type ScaleOutlook,
   outlookOf,
   reportedOutlook,
 } from '../kinds/load/autoscaler-outlook'
@@ -17,7 +17,7 @@ import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teachin
 interface AutoscalerFacts {
   /** Undefined until the active controller manager has synced the autoscaler. */
   readonly report: AutoscalerReport | undefined
-  readonly outlook: Outlook
+  readonly outlook: ScaleOutlook
 }
 
 /** Polls the controller's decisions about an autoscaler. */

@@ -6,7 +6,7 @@ import { textAt } from '#engine/lab/explanations/caption'
 import {
   type ActionReport,
   fitLine,
-  type Problem,
+  type ProblemLine,
   placesText,
 } from '#engine/lab/explanations/result'
 import type { LabState } from '#engine/lab/state'
@@ -30,7 +30,7 @@ import { useLab, useValue } from '../session/sources/hooks'
 import { hiddenReason, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 import { inspectorTabStore } from '../session/view/inspector-tab'
-import { type Message, Offer } from '../session/view/offer'
+import { type NarratorMessage, Offer } from '../session/view/offer'
 import { showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
@@ -40,7 +40,7 @@ import { useSteadyProgress } from './use-steady-progress'
 /** After this long, a caption makes way for other messages. */
 const READING_TIME_MS = 5000
 const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
-const UNANSWERED: Message = {
+const UNANSWERED: NarratorMessage = {
   id: 'unanswered',
   rank: 'result',
   tone: 'busy',
@@ -86,7 +86,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const hasProblem = useLab((lab) => !!lab?.report?.problem, [])
   const source = report?.problem?.source
   const isHeld = useLab(isHeldByPause, [])
-  const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
+  const offer = (message: NarratorMessage, key = message.id) => <Offer key={key} {...message} isSilent />
   const list = (texts: readonly string[]) =>
     texts
       .map((text, at) => offer({ id: 'further', rank: 'guide', tone: 'plain', text }, `${at}`))
@@ -143,7 +143,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
 }
 
 /** Shows a cause's line and its picture. An object that no file has, as from a chart, opens in Details. */
-async function showLine(session: Session, { object, field }: NonNullable<Problem['source']>) {
+async function showLine(session: Session, { object, field }: NonNullable<ProblemLine['source']>) {
   const id = nodeId({ ...object, type: object.kind })
   const found = await session.page.features.editor?.findOrigin({ id, path: field })
   const { graphOf } = await import('../kinds/graph/source')
@@ -189,7 +189,7 @@ function leads({ tone }: CurrentStatus, report: ActionReport): boolean {
  * Returns the latest caption. Beside a report, that is only the one which the user has stepped to, or
  * one that the diagnosis can't replace.
  */
-function useCaption(report: ActionReport | undefined): Message | undefined {
+function useCaption(report: ActionReport | undefined): NarratorMessage | undefined {
   const session = useSession()
   const { latest, notice } = useNews()
   const { time: steppedTo } = steppedStore.use()

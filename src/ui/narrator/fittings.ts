@@ -1,9 +1,9 @@
 // The ways to show a message in the narrator's fixed height.
 import { sentencesOf } from '#engine/lab/explanations/result'
-import type { Message } from '../session/view/offer'
+import type { NarratorMessage } from '../session/view/offer'
 
 /** Returns the whole message first. Each later form leaves out more, and a problem's cause goes last. */
-export function fittingsOf(message: Message): readonly Message[] {
+export function fittingsOf(message: NarratorMessage): readonly NarratorMessage[] {
   const { problem } = message
   const leads = startsOf(message.detail).map((detail) => ({ ...message, detail }))
   if (!problem) return [message, ...leads]

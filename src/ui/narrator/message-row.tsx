@@ -4,7 +4,7 @@ import type { MouseEvent } from 'react'
 import { Button } from '../base/controls/button'
 import { CloseButton } from '../base/controls/close-button'
 import { withShortPodNames } from '../kinds/pod/names'
-import { byUrgency, type Message, offersStore } from '../session/view/offer'
+import { byUrgency, type NarratorMessage, offersStore } from '../session/view/offer'
 import { NamedText } from './named-text'
 
 const SIGNS = {
@@ -17,7 +17,7 @@ const SIGNS = {
 }
 
 interface Props {
-  readonly message: Message
+  readonly message: NarratorMessage
 }
 
 export function MessageSign({ message: { tone, sign = tone } }: Props) {

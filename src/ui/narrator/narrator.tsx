@@ -10,7 +10,7 @@ import { withShortPodNames } from '../kinds/pod/names'
 import { Spotlight } from '../marks/spotlight'
 import { usePage } from '../session/owners/contexts'
 import { spoilersStore } from '../session/teaching/spoilers'
-import { byUrgency, type Message, offersStore } from '../session/view/offer'
+import { byUrgency, type NarratorMessage, offersStore } from '../session/view/offer'
 import { presenterStore } from '../session/view/presenter-mode'
 import { fittingsOf } from './fittings'
 import { messageListStore } from './message-list-state'
@@ -26,9 +26,9 @@ export function Narrator() {
   const { text, shown, isDense, isCut } = useFitted(first, second)
   // Beside More and Undo, the line has room for one button of a message.
   const isCrowded = others.length > 0 || isCut || !!first?.more || !!first?.rows
-  const listedButtons = (message: Message): Message =>
+  const listedButtons = (message: NarratorMessage): NarratorMessage =>
     message.id === buttons?.id ? splitButtons(message, isCrowded).listed : message
-  const hasOwnButtons = (message: Message) => hasButtons(listedButtons(message))
+  const hasOwnButtons = (message: NarratorMessage) => hasButtons(listedButtons(message))
   const continued = [first, second]
     .filter((message) => message !== undefined)
     .filter((message) => isCut || message.more || message.rows || hasOwnButtons(message))
@@ -99,11 +99,11 @@ export function Narrator() {
   )
 }
 
-const hasButtons = (message: Message | undefined) =>
+const hasButtons = (message: NarratorMessage | undefined) =>
   !!(message?.action ?? message?.otherAction ?? message?.onClose)
 
 /** Divides a message's buttons between the line and the list. A crowded line gets only the first. */
-function splitButtons(message: Message, isCrowded: boolean) {
+function splitButtons(message: NarratorMessage, isCrowded: boolean) {
   const { action, otherAction, onClose } = message
   const none = { ...message, action: undefined, otherAction: undefined, onClose: undefined }
   const main = otherAction ?? action
@@ -115,7 +115,7 @@ function splitButtons(message: Message, isCrowded: boolean) {
 }
 
 /** Sorts messages into the line and the list. The line has room for the `buttons` of one. */
-function placesOf([first, ...rest]: readonly Message[]) {
+function placesOf([first, ...rest]: readonly NarratorMessage[]) {
   const second = first && rest.find((message) => isShownBelow(first, message))
   const listed = rest.filter((message) => message !== second)
   const canBorrow = !(first?.action ?? first?.onClose) && !second?.action?.isPrimary
@@ -127,7 +127,7 @@ function placesOf([first, ...rest]: readonly Message[]) {
 }
 
 /** Tries a message's fittings until one has room. `isCut` unless all of it is shown. */
-function useFitted(message: Message | undefined, second: Message | undefined) {
+function useFitted(message: NarratorMessage | undefined, second: NarratorMessage | undefined) {
   const text = useRef<HTMLDivElement>(null)
   const isPresenting = presenterStore.use((state) => state.on)
   const { size } = offersStore.use()
@@ -158,10 +158,10 @@ function useFitted(message: Message | undefined, second: Message | undefined) {
 }
 
 /** In presenter mode, a click highlights the message's subjects on the stage, until the next click. */
-function Sentence({ message }: { readonly message: Message }) {
+function Sentence({ message }: { readonly message: NarratorMessage }) {
   const page = usePage()
   const { subjects = [] } = message
-  const [lit, setLit] = useState<Message['subjects']>()
+  const [lit, setLit] = useState<NarratorMessage['subjects']>()
   const isPresenting = presenterStore.use((state) => state.on)
   if (!isPresenting || !subjects[0]) return <MessageText message={message} />
   const isLit = lit === subjects
@@ -178,7 +178,7 @@ function Sentence({ message }: { readonly message: Message }) {
 }
 
 /** The most urgent first. A brief narrator keeps only the headline of the cluster's status. */
-function useMessages(): readonly Message[] {
+function useMessages(): readonly NarratorMessage[] {
   const all = byUrgency(offersStore.use().values())
   if (!spoilersStore.use(({ isBrief }) => isBrief)) return all
   return all

@@ -10,7 +10,7 @@ import { Announcer } from '../session/view/announcer'
 import { presenterStore, usePresenterAttribute } from '../session/view/presenter-mode'
 import { useThemeAttribute } from '../session/view/theme'
 import { themeChoiceStore } from '../session/view/theme-choice'
-import type { Address } from './address'
+import type { PlayerAddress } from './address'
 import { leaveScrollingToHost } from './host-scrolling'
 
 /** Presenter mode's type, 1.5 times as large, leaves such a window the room of 800 × 450. */
@@ -24,7 +24,7 @@ export interface Content {
 
 export async function renderPlayer(
   root: HTMLElement,
-  { theme }: Address,
+  { theme }: PlayerAddress,
   { startEngine, start }: Content,
 ): Promise<void> {
   const page = new Page({ startEngine, isPlayer: true })

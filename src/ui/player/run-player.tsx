@@ -13,7 +13,7 @@ import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { ExerciseBar } from '../runs/exercise-bar'
 import { isRunLink } from '../runs/link'
 import { RestoreProblems, showRestoreReport } from '../runs/restore-report'
-import type { Speed } from '../session/engine/clock-mode'
+import type { ClockSpeed } from '../session/engine/clock-mode'
 import { isUp } from '../session/engine/lab-store'
 import { openBootSession } from '../session/moments/boot-session'
 import { bootMomentFor } from '../session/moments/built-moments'
@@ -186,7 +186,7 @@ function bindPlayerKeys(session: Session, back: () => void): () => void {
 
 function pauseOutOfView(session: Session): () => void {
   /** Undefined unless this function has paused the clock. */
-  let resumeSpeed: Speed | undefined
+  let resumeSpeed: ClockSpeed | undefined
   const update = () => {
     const speed = session.lab.get()?.speed
     if (isInView() ? !resumeSpeed : resumeSpeed || !speed) return

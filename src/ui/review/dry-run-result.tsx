@@ -4,7 +4,7 @@ import { controllerOf, type KubeObject } from '#engine/api/object'
 import { toYaml } from '#manifest/write/to-yaml'
 import { formatList } from '../base/words'
 import { countDependents, formatKindCount } from '../commands/objects/dependents'
-import type { Change, DryRun } from '../commands/review/dry-run'
+import type { DryRunChange, DryRunResult as DryRun } from '../commands/review/dry-run'
 import { isSecret } from '../commands/review/secrets'
 import { watchedObjects } from '../kinds/cluster/related'
 import { DiffView } from '../marks/diff/diff-view'
@@ -54,20 +54,20 @@ export function DryRunResult({ dryRun }: { readonly dryRun: DryRun }) {
   )
 }
 
-function resultOf({ error, waitsFor, operation }: Change): string {
+function resultOf({ error, waitsFor, operation }: DryRunChange): string {
   if (error !== undefined) return 'refused'
   if (waitsFor) return 'not checked'
   if (operation === 'unchanged') return operation
   return `to be ${operation === 'configured' ? 'changed' : operation}`
 }
 
-function summaryOf(changes: readonly Change[]): string {
+function summaryOf(changes: readonly DryRunChange[]): string {
   const results = changes.map(resultOf)
   const countOf = (result: string) => results.filter((other) => other === result).length
   return [...new Set(results)].map((result) => `${countOf(result)} ${result}`).join(', ')
 }
 
-function captionOf({ error, waitsFor, operation, before }: Change): string {
+function captionOf({ error, waitsFor, operation, before }: DryRunChange): string {
   if (error !== undefined) return 'was refused.'
   if (waitsFor) return "wasn't checked."
   if (operation === 'unchanged') return 'already matches.'
@@ -85,7 +85,7 @@ function Details({
   change,
   isExpanded,
 }: {
-  readonly change: Change
+  readonly change: DryRunChange
   readonly isExpanded: boolean
 }) {
   const { error, waitsFor, operation, before, after } = change

@@ -1,4 +1,4 @@
-import type { Outcome, RestoreProblem, RestoreReport } from '#engine/lab/runs/outcome'
+import type { RunOutcome, RestoreProblem, RestoreReport } from '#engine/lab/runs/outcome'
 import { formatCount } from '../base/words'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
@@ -15,7 +15,7 @@ interface Restored {
    * The final state that was restored instead of the history. Undefined if the history was
    * replayed.
    */
-  readonly skippedTo: Outcome | undefined
+  readonly skippedTo: RunOutcome | undefined
   readonly unopenedTabs: readonly { readonly name: string }[]
 }
 
@@ -23,7 +23,7 @@ interface Restored {
  * Describes what is lost by skipping a run's history. Runs of format 1 record only the user's own
  * objects, so they lose more.
  */
-function skippedHistory({ state }: Outcome): RestoreProblem {
+function skippedHistory({ state }: RunOutcome): RestoreProblem {
   const why = state
     ? 'earlier revisions, events, and changes inside containers and machines were skipped'
     : 'faults, files, earlier revisions, and changes to nodes, containers and system objects were skipped'

@@ -5,7 +5,7 @@ import type { KubeObject } from '#engine/api/object'
 import { objectArgs } from '../commands/objects/object-args'
 import * as kinds from '../kinds/built-in-kinds'
 import { customKindOf } from '../session/objects/lazy-reflectors'
-import { type CustomKind, customKinds, pathOf } from '../session/objects/object-path'
+import { type CustomKindInfo, customKinds, pathOf } from '../session/objects/object-path'
 import { emptyTables } from '../session/owners/session-fixture'
 import { workloadChains } from './workloads/workload-chains'
 
@@ -17,7 +17,7 @@ function define(kind: string, plural: string): void {
     spec: { group: 'sea.io', names: { kind, plural }, scope: 'Namespaced', versions },
     status: { conditions: [{ type: 'Established', status: 'True' }] },
   }
-  customKinds.set(`sea.io/${kind}`, customKindOf(definition) as CustomKind)
+  customKinds.set(`sea.io/${kind}`, customKindOf(definition) as CustomKindInfo)
 }
 
 function object<T extends KubeObject>(type: string, owner?: KubeObject, fields: object = {}): T {

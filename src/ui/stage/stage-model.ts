@@ -18,7 +18,7 @@ import { barriersOf, nodeMarks } from '../kinds/machine/node-marks'
 import { orphanNodesOf } from '../kinds/machine/orphan-nodes'
 import { byAge } from '../kinds/objects/by-age'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
-import type { Disk } from '../kinds/storage/disks'
+import type { DiskItem } from '../kinds/storage/disks'
 import { visitorsOf } from '../kinds/traffic/visitors'
 import { supports } from '../session/capabilities'
 import { subjectOfPath } from '../session/objects/object-path'
@@ -36,7 +36,7 @@ import { CellAllocator } from './pods/cell-allocator'
 import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
 import { DNS_SERVICE, shownDns, zonesMatter } from './shown-when-needed'
 import { hasAddress } from './wires/route-stops'
-import { type Chain, chainTables, outlineOf, workloadChains } from './workloads/workload-chains'
+import { type WorkloadChain, chainTables, outlineOf, workloadChains } from './workloads/workload-chains'
 
 /**
  * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.
@@ -95,8 +95,8 @@ export interface StageViews {
   readonly podIndex: PodIndexSource
   readonly cellAllocator: CellAllocator
   readonly needs: Derived<LayoutNeeds>
-  readonly chains: Derived<readonly Chain[]>
-  readonly disks: Derived<readonly Disk[]>
+  readonly chains: Derived<readonly WorkloadChain[]>
+  readonly disks: Derived<readonly DiskItem[]>
   readonly workers: Derived<ReadonlySet<string>>
   /** True if any of the user's pods requests CPU or memory, or if any worker is busy. */
   readonly hasMeters: Derived<boolean>
@@ -190,7 +190,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   })
   const diagnosis = diagnosisOf(session)
   const tables = Object.values(chainTables(cluster)).flat()
-  const chains = derive<readonly Chain[]>([...tables, diagnosis, lazyKinds, focus], () => {
+  const chains = derive<readonly WorkloadChain[]>([...tables, diagnosis, lazyKinds, focus], () => {
     const kinds = lazyKinds.get()
     const input = { cluster, diagnosis: diagnosis.get(), showSystem, focus: focus.get() }
     return kinds ? workloadChains({ ...input, kinds }) : []
@@ -241,7 +241,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
 }
 
 /** Derives the key of the workload that the user has last changed with a click, or ''. */
-function actedWorkload(session: Session, chains: Derived<readonly Chain[]>): Derived<string> {
+function actedWorkload(session: Session, chains: Derived<readonly WorkloadChain[]>): Derived<string> {
   const history = undoHistoryStore(session)
   return derive<string>([history, chains], (before = '') => {
     const { subject } = history.getState().done ?? {}
@@ -326,7 +326,7 @@ function diskViews(
   machines: Derived<MachinesModel>,
   visible: (object: KubeObject) => boolean,
 ) {
-  const all = lazyStorage<readonly Disk[]>(session, [], (kinds) => kinds.disksOf(session))
+  const all = lazyStorage<readonly DiskItem[]>(session, [], (kinds) => kinds.disksOf(session))
   const disks = derive([all, stageFocusOf(session)], () =>
     all.get().filter((one) => visible(one.object)),
   )

@@ -4,7 +4,7 @@ import {
   componentSubject,
   parseComponentKey,
 } from '../kinds/machine/component-catalog'
-import type { Disk } from '../kinds/storage/disks'
+import type { DiskItem } from '../kinds/storage/disks'
 import type { Subject } from '../session/subject'
 import { ADD_WORKER, powerButtonId } from '../session/view/bubble-state'
 import { placedDisksOf } from './disks/placed-disks'
@@ -98,7 +98,7 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
 
 /** Returns the card or button that stands for a claim or volume. Undefined for other objects. */
 function diskRectOf(stage: StageContextValue, path: string): Rect | undefined {
-  const isOfPath = (disk: Disk) =>
+  const isOfPath = (disk: DiskItem) =>
     disk.path === path || path === `/api/v1/persistentvolumes/${disk.volume}`
   return [...placedDisksOf(stage).values()].find(({ disks }) => disks.some(isOfPath))?.rect
 }

@@ -1,16 +1,16 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { objectMatcher } from '../kinds/cluster/matcher'
 import { printerOf } from '../kinds/others/custom-resource'
-import { type CustomKind, customKindFor, pathOf, subjectOf } from '../session/objects/object-path'
+import { type CustomKindInfo, customKindFor, pathOf, subjectOf } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import type { Column } from './columns'
 import { DataTable } from './data-table'
-import { type Cell, isShown, type Row, type TableOptions } from './rows'
+import { type RowCell, isShown, type Row, type TableOptions } from './rows'
 import { useThrottled } from './use-throttled'
 
 interface Props {
-  readonly kinds: readonly CustomKind[]
+  readonly kinds: readonly CustomKindInfo[]
   readonly options: TableOptions
 }
 
@@ -18,7 +18,7 @@ interface Props {
 export function CustomTable({ kinds, options }: Props) {
   const session = useSession()
   const [chosen, setChosen] = useState<string>()
-  const kind = kinds.find((one) => nameOf(one) === chosen) ?? (kinds[0] as CustomKind)
+  const kind = kinds.find((one) => nameOf(one) === chosen) ?? (kinds[0] as CustomKindInfo)
   useEffect(() => session.cluster.reflectors.load?.(kind), [session, kind])
   const columns = useMemo(() => columnsOf(kind), [kind])
   const rowKinds = useMemo(() => [kind], [kind])
@@ -54,18 +54,18 @@ export function CustomTable({ kinds, options }: Props) {
   )
 }
 
-function nameOf({ resource, group }: CustomKind): string {
+function nameOf({ resource, group }: CustomKindInfo): string {
   return `${resource}.${group}`
 }
 
 /** Returns the positions of the printer's columns that `kubectl get` shows after the name. */
-function shownIndexes(kind: CustomKind): readonly number[] {
+function shownIndexes(kind: CustomKindInfo): readonly number[] {
   return printerOf(kind).columns.flatMap(({ priority }, index) =>
     index > 0 && priority === 0 ? index : [],
   )
 }
 
-function columnsOf(kind: CustomKind): readonly Column[] {
+function columnsOf(kind: CustomKindInfo): readonly Column[] {
   const { columns } = printerOf(kind)
   return [
     { id: 'name', title: kind.kind, grow: 2, min: 140 },
@@ -74,12 +74,12 @@ function columnsOf(kind: CustomKind): readonly Column[] {
   ]
 }
 
-function customRows(session: Session, kind: CustomKind, options: TableOptions): readonly Row[] {
+function customRows(session: Session, kind: CustomKindInfo, options: TableOptions): readonly Row[] {
   const { time = 0, epochMs = 0 } = session.lab.get() ?? {}
   const printer = printerOf(kind)
   const indexes = shownIndexes(kind)
   const matches = objectMatcher(options.filter)
-  const isOfKind = (other: CustomKind | undefined) => other && nameOf(other) === nameOf(kind)
+  const isOfKind = (other: CustomKindInfo | undefined) => other && nameOf(other) === nameOf(kind)
   return session.cluster.customObjects
     .all()
     .filter((object) => isOfKind(customKindFor(object)))
@@ -87,7 +87,7 @@ function customRows(session: Session, kind: CustomKind, options: TableOptions): 
     .map((object) => {
       const { name, namespace } = object.metadata
       const printed = printer.cells(object, epochMs * 1000 + time)
-      const cells = indexes.map((index): Cell => {
+      const cells = indexes.map((index): RowCell => {
         const value = printed[index]
         return { text: String(value ?? '–'), ...(typeof value === 'number' && { sort: value }) }
       })

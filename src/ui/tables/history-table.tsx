@@ -6,7 +6,7 @@ import { responseTimeText } from '../kinds/traffic/traffic'
 import { useChartedWorkload } from '../kinds/workloads/charted-workload'
 import type { Column } from './columns'
 import { DataTable } from './data-table'
-import type { Cell, Row } from './rows'
+import type { RowCell, Row } from './rows'
 
 const ROW_MICROS_MIN = 8_000_000
 const TITLES = [
@@ -24,7 +24,7 @@ const COLUMNS: readonly Column[] = [
   ...TITLES.map((title, index) => ({ id: title, title, min: index === 0 ? 190 : 104 })),
 ]
 
-const cellOf = (sort: number | undefined, format: (value: number) => string = String): Cell =>
+const cellOf = (sort: number | undefined, format: (value: number) => string = String): RowCell =>
   sort === undefined ? { text: '–', sort: -1 } : { text: format(sort), sort }
 
 /** The numbers of the enlarged timeline. */

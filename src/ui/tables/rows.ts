@@ -38,7 +38,7 @@ import { relationRows, requestRows } from './graph-rows'
 import { etcdMark, nodeMark, podMark, powerMark, ROLES } from './marks-of'
 import { workloadsOf } from './workloads'
 
-export interface Cell {
+export interface RowCell {
   readonly text?: string
   /** Whether the text is Kubernetes' own, which the browser must not translate. */
   readonly isVerbatim?: boolean
@@ -53,10 +53,10 @@ export interface Cell {
 export interface Row {
   readonly id: string
   readonly subject?: Subject
-  readonly cells: readonly Cell[]
+  readonly cells: readonly RowCell[]
 }
 
-const NO_VALUE: Cell = { text: '–', sort: -1 }
+const NO_VALUE: RowCell = { text: '–', sort: -1 }
 
 /** The settings that decide which objects the tree and the tables show. */
 export interface TableOptions {
@@ -103,7 +103,7 @@ export function isShown({ metadata }: KubeObject, { showSystem }: TableOptions):
 /** Returns a function that puts a row's cells, given by column ID, in the order of the columns. */
 function cellOrderOf(session: Session, table: TableName, { samples }: TableOptions) {
   const columns = columnsOf(session, table, samples !== undefined)
-  return (cells: { readonly [id: string]: Cell | undefined }): readonly Cell[] =>
+  return (cells: { readonly [id: string]: RowCell | undefined }): readonly RowCell[] =>
     columns.map(({ id }) => cells[id] ?? NO_VALUE)
 }
 
@@ -154,7 +154,7 @@ function loadCells(session: Session, node: Node | undefined, pods: readonly Pod[
   if (state !== 'listed' && state !== 'partial') return {}
   const bound = state === 'partial' ? '≥ ' : ''
   const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = capacityOf(node, pods)
-  const requestsCell = (requested: number, total: number, format: typeof cpuText): Cell => ({
+  const requestsCell = (requested: number, total: number, format: typeof cpuText): RowCell => ({
     text: node && `${bound}${format(requested)} of ${format(total)}`,
     sort: requested,
   })
@@ -166,7 +166,7 @@ function loadCells(session: Session, node: Node | undefined, pods: readonly Pod[
   }
 }
 
-function usageCell(resource: Resource, used: number | undefined): Cell {
+function usageCell(resource: Resource, used: number | undefined): RowCell {
   return used === undefined ? NO_VALUE : { text: usageText(resource, used), sort: used }
 }
 
@@ -237,7 +237,7 @@ function printedStatus(pod: Pod): string {
   return String(status)
 }
 
-function timeCells(session: Session, { metadata }: KubeObject): { readonly [id: string]: Cell } {
+function timeCells(session: Session, { metadata }: KubeObject): { readonly [id: string]: RowCell } {
   const micros = microsOf(metadata.creationTimestamp, session.lab.get()?.epochMs ?? 0)
   if (micros === undefined) return {}
   return {
@@ -330,7 +330,7 @@ function itemMatcher({ filter, showSystem }: TableOptions): (item: ActivityItem)
     about.toLowerCase().includes(text)
 }
 
-function itemRow(item: ActivityItem, time: Cell, type: Mark): Row {
+function itemRow(item: ActivityItem, time: RowCell, type: Mark): Row {
   return {
     id: item.id,
     subject: item.subjects[0],

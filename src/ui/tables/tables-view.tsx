@@ -11,7 +11,7 @@ import { nodeMetricsOf, usePodSamples } from '../session/objects/metrics'
 import { NOT_LOADED, type Sample } from '../session/objects/metrics-query'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
-import { derive, type Source } from '../session/sources/derive'
+import { derive, type DataSource } from '../session/sources/derive'
 import { useAll, useValue } from '../session/sources/hooks'
 import { spoilersStore } from '../session/teaching/spoilers'
 import { useMastersHidden } from '../session/view/curtain-state'
@@ -147,7 +147,7 @@ function useTableOptions(): TableOptions {
   )
 }
 
-function tableSources(session: Session, table: TableName): readonly Source[] {
+function tableSources(session: Session, table: TableName): readonly DataSource[] {
   const { cluster, lab } = session
   const views = viewsOf(session)
   const diagnosis = diagnosisOf(session)
@@ -172,7 +172,7 @@ function tableSources(session: Session, table: TableName): readonly Source[] {
   }
 }
 
-function treeSources(session: Session): readonly Source[] {
+function treeSources(session: Session): readonly DataSource[] {
   const { cluster } = session
   const views = viewsOf(session)
   return [

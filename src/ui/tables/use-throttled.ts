@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Source } from '../session/sources/derive'
+import type { DataSource } from '../session/sources/derive'
 import { shareStructure } from '../session/sources/structural-sharing'
 
 /** The minimum wall-clock time between updates. A table that changes more often is unreadable. */
@@ -9,7 +9,7 @@ const PERIOD_MS = 250
  * Returns the result of `compute`, which runs again after a source has changed, at most four times
  * a second. Unchanged rows keep their identity, so that React Aria doesn't render them again.
  */
-export function useThrottled<T>(sources: readonly Source[], compute: () => T): T {
+export function useThrottled<T>(sources: readonly DataSource[], compute: () => T): T {
   const version = useThrottledVersion(sources)
   const previous = useRef<T>(undefined)
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
@@ -19,7 +19,7 @@ export function useThrottled<T>(sources: readonly Source[], compute: () => T): T
   }, [compute, version])
 }
 
-function useThrottledVersion(sources: readonly Source[]): number {
+function useThrottledVersion(sources: readonly DataSource[]): number {
   const [version, setVersion] = useState(0)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => {

@@ -8,7 +8,7 @@ import type { Mark } from '../marks/mark'
 import type { Session } from '../session/owners/session'
 
 /** An object that creates pods, such as a Deployment or a Job, with a mark for its status. */
-export interface Workload {
+export interface ListedWorkload {
   readonly object: KubeObject
   readonly kind: string
   readonly mark: Mark
@@ -16,7 +16,7 @@ export interface Workload {
 }
 
 /** Returns the top-level workloads: all but the ReplicaSets and Jobs that have a controller. */
-export function workloadsOf(session: Session): readonly Workload[] {
+export function workloadsOf(session: Session): readonly ListedWorkload[] {
   const { cluster, lab } = session
   const diagnosis = diagnosisOf(session).get()
   const { deployments, replicaSets, statefulSets, daemonSets, jobs, cronJobs } = cluster

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Completion, LineEditor } from './line-editor'
+import { type TabCompletion, LineEditor } from './line-editor'
 
 /**
  * Creates a line editor on a screen that discards output. Records submitted lines, interrupts and
@@ -7,7 +7,7 @@ import { type Completion, LineEditor } from './line-editor'
  */
 function createEditor(
   history: readonly string[] = [],
-  completion: Completion = { from: 0, words: [] },
+  completion: TabCompletion = { from: 0, words: [] },
 ) {
   const submitted: string[] = []
   const signals: string[] = []

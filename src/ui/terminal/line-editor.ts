@@ -9,7 +9,7 @@ export interface EditorScreen {
   readonly column: number
 }
 
-export interface Completion {
+export interface TabCompletion {
   /** The index in the line at which the word being completed starts. */
   readonly from: number
   /**
@@ -30,7 +30,7 @@ export interface EditorHost {
   interrupt(): void
   /** Signals the end of input: Ctrl+D on an empty line. */
   end(): void
-  complete(line: string, cursor: number): Promise<Completion>
+  complete(line: string, cursor: number): Promise<TabCompletion>
 }
 
 const ESC = '\x1b'

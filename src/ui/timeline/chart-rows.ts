@@ -7,7 +7,7 @@ import { usageText } from '../kinds/load/usage'
 import { responseTimeText } from '../kinds/traffic/traffic'
 
 /** A value that holds until the next point. `goal` is drawn dashed. Undefined leaves a gap. */
-export interface Point {
+export interface ChartPoint {
   readonly at: number
   readonly value?: number | undefined
   readonly goal?: number | undefined
@@ -15,7 +15,7 @@ export interface Point {
 
 export interface ChartRow {
   readonly title: string
-  readonly points: readonly Point[]
+  readonly points: readonly ChartPoint[]
   /** The row has room for at least this value, so that a small one looks small. */
   readonly scaleMin: number
   /** Follows the value, and precedes the goal. */
@@ -27,7 +27,7 @@ export interface ChartRow {
 const QUEUE_MIN = 5
 
 export function latencyRow(bars: readonly VisitBar[], barMicros: number): ChartRow {
-  const points = bars.flatMap(({ at, latencyMicros: value }, index): Point[] => {
+  const points = bars.flatMap(({ at, latencyMicros: value }, index): ChartPoint[] => {
     const end = at + barMicros
     return bars[index + 1]?.at === end ? [{ at, value }] : [{ at, value }, { at: end }]
   })

@@ -3,7 +3,7 @@ import type { Pod, Service } from '#engine/api/generated/core-v1'
 import type { LabelSelector } from '#engine/api/generated/meta-v1'
 import { selectorMatches } from '#engine/api/machinery/selectors'
 import type { KubeObject } from '#engine/api/object'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import type { UserObject } from '#engine/lab/runs/user-objects'
 import { demoName, isDemo } from '#teaching/lessons/demo/manifest'
 
@@ -16,7 +16,7 @@ const TYPED_NAME = new RegExp(`(?<![\\w-])${demoName}\\b(?! to\\b)`)
 export function isDemoUsed(
   objects: readonly UserObject[],
   incoming: readonly object[],
-  inputs: readonly Input[],
+  inputs: readonly RunInput[],
 ): boolean {
   const demo = objects.filter(({ live }) => isDemo(live))
   const service = demo.find(({ live }) => live.kind === 'Service')?.live as Service | undefined
@@ -33,7 +33,7 @@ export function isDemoUsed(
   )
 }
 
-function typedText(input: Input): string {
+function typedText(input: RunInput): string {
   if ('said' in input) return input.said.type === 'bytes' ? input.said.bytes : ''
   return 'command' in input && input.command.type === 'typeLine' ? `${input.command.line}\n` : ''
 }

@@ -5,7 +5,7 @@ import { formatCount } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import { DEMO_KEY } from './demo-objects'
 
-export type Part = 'worker' | 'masters' | 'replicas'
+export type GuidePart = 'worker' | 'masters' | 'replicas'
 
 export interface GuideFacts {
   readonly machines: readonly Pick<MachineState, 'id' | 'role' | 'power'>[]
@@ -23,14 +23,14 @@ export interface GuideFacts {
   readonly isActionOpen: boolean
 }
 
-export interface Progress {
+export interface GuideProgress {
   readonly done: readonly string[]
   /** The parts whose change the user has made, and whose outcome is still open. */
-  readonly begun: readonly Part[]
+  readonly begun: readonly GuidePart[]
 }
 
 export interface GuideStep {
-  readonly id: Part | 'quorum' | 'power' | 'end'
+  readonly id: GuidePart | 'quorum' | 'power' | 'end'
   readonly text: string
   readonly detail: string
   /** What the bubble says, and the machine at whose power button it points. Without one, it points at "+". */
@@ -55,22 +55,22 @@ export function isOwnAction(
 }
 
 /** Returns the progress after these facts. A part ends when the app is whole again. */
-export function advance({ done, begun }: Progress, facts: GuideFacts): Progress {
+export function advance({ done, begun }: GuideProgress, facts: GuideFacts): GuideProgress {
   const hasLostPod = idsOf(facts, 'worker', 'off').some((id) => facts.readyOn.includes(id))
-  const now: readonly (Part | false)[] = [
+  const now: readonly (GuidePart | false)[] = [
     hasLostPod && 'worker',
     facts.quorum !== 'held' && 'masters',
     facts.replicas !== FIRST_REPLICAS && 'replicas',
   ]
   const open = [...new Set([...begun, ...now])].filter(
-    (part): part is Part => !!part && !done.includes(part),
+    (part): part is GuidePart => !!part && !done.includes(part),
   )
   const isWhole = facts.isGreen && !hasLostPod && facts.quorum === 'held'
   return isWhole ? { done: [...done, ...open], begun: [] } : { done, begun: open }
 }
 
 /** Undefined while the cluster's own story is to be watched. */
-export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideStep | undefined {
+export function guideStep({ done, begun }: GuideProgress, facts: GuideFacts): GuideStep | undefined {
   if (facts.isActionOpen) return undefined
   if (begun.includes('masters') && facts.quorum !== 'held') return quorumStep(facts)
   if (begun.length > 0 || !facts.isGreen) return undefined

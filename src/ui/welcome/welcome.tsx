@@ -24,7 +24,7 @@ import {
   type GuideStep,
   guideStep,
   isOwnAction,
-  type Part,
+  type GuidePart,
 } from './guide'
 import { closeWelcome, welcomeStore } from './welcome-state'
 
@@ -95,7 +95,7 @@ function Guide({ done, onStartLesson }: Props & { readonly done: readonly string
   const session = useSession()
   const { page } = session
   const facts = useValue(factsSourceOf(session))
-  const [begun, setBegun] = useState<readonly Part[]>([])
+  const [begun, setBegun] = useState<readonly GuidePart[]>([])
   const progress = facts && advance({ done, begun }, facts)
   useEffect(() => {
     if (!progress) return

@@ -1,6 +1,6 @@
 // Writes measured fixes into the user's manifests, and runs the report again after the next Apply.
 import { editsOf, targetOf } from '#teaching/what-if/fixes/changes'
-import type { Change } from '#teaching/what-if/report'
+import type { ManifestChange } from '#teaching/what-if/report'
 import type { ManifestEdit } from '../session/owners/features'
 import type { Run } from '../session/owners/run'
 import { runStore } from '../session/owners/stores'
@@ -11,7 +11,7 @@ import { reportStore, startReport } from './report-state'
 
 interface AcceptedState {
   /** The edits since the last Apply, oldest first. */
-  readonly edits: readonly (ManifestEdit & { readonly changes: readonly Change[] })[]
+  readonly edits: readonly (ManifestEdit & { readonly changes: readonly ManifestChange[] })[]
   /** Why the last fix wasn't written, with the text to add by hand. */
   readonly problem?:
     | { readonly id: string; readonly advice: string; readonly text: string }
@@ -35,15 +35,15 @@ export const acceptedStore = runStore<AcceptedState>(
 /** Returns the changes that no accepted fix has made yet. */
 export function openChanges(
   { edits }: AcceptedState,
-  changes: readonly Change[],
-): readonly Change[] {
+  changes: readonly ManifestChange[],
+): readonly ManifestChange[] {
   const made = edits.flatMap((edit) => edit.changes)
   return changes.filter(
     ({ workload, kind }) => !made.some((one) => one.workload === workload && one.kind === kind),
   )
 }
 
-export async function acceptFix(run: Run, id: string, all: readonly Change[]): Promise<void> {
+export async function acceptFix(run: Run, id: string, all: readonly ManifestChange[]): Promise<void> {
   const store = acceptedStore(run)
   const changes = openChanges(store.getState(), all)
   const { workloads = [] } = reportStore(run).getState().report ?? {}

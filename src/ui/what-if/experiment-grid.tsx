@@ -1,7 +1,7 @@
 import { Eye } from 'lucide-react'
 import { Fragment, useState } from 'react'
-import { barSeconds, type Outcome, type Report, type Row } from '#teaching/what-if/report'
-import { type Cell, gridLegend, gridOf } from '#teaching/what-if/text/grid'
+import { barSeconds, type VisitOutcome, type Report, type ReportRow } from '#teaching/what-if/report'
+import { type GridCell, gridLegend, gridOf } from '#teaching/what-if/text/grid'
 import { lengthText, outcomeText } from '#teaching/what-if/text/spot-text'
 import { Button } from '../base/controls/button'
 import { useRun } from '../session/owners/contexts'
@@ -9,13 +9,13 @@ import { reportStore } from './report-state'
 import { watch } from './watch'
 
 const COLUMN_COUNT = 3
-const TONES: { readonly [state in Cell['state']]?: string } = {
+const TONES: { readonly [state in GridCell['state']]?: string } = {
   fails: 'red',
   suffers: 'amber',
   survives: 'green',
 }
 
-function resultLabel({ state, text, numbers }: Cell): string {
+function resultLabel({ state, text, numbers }: GridCell): string {
   if (state === 'waiting') return state
   if (state === 'survives') return 'no harm'
   return numbers ? `weak spot ${text}` : text
@@ -24,7 +24,7 @@ function resultLabel({ state, text, numbers }: Cell): string {
 /** Every experiment as a cell, which opens its details below its row. */
 export function ExperimentGrid({ report }: { readonly report: Report }) {
   const [openId, setOpenId] = useState<string>()
-  const cellButton = (cell: Cell) => {
+  const cellButton = (cell: GridCell) => {
     const { id, title } = cell.row.experiment
     return (
       <button
@@ -94,7 +94,7 @@ export function ExperimentGrid({ report }: { readonly report: Report }) {
 }
 
 interface RowProps {
-  readonly row: Row
+  readonly row: ReportRow
   readonly report: Report
 }
 
@@ -134,7 +134,7 @@ function Details({ row, report }: RowProps) {
 }
 
 /** Draws the shares of failed and of slow visits. The slow ones have thinner bars. */
-function Chart({ outcome: { bars, failed, slow, sent } }: { readonly outcome: Outcome }) {
+function Chart({ outcome: { bars, failed, slow, sent } }: { readonly outcome: VisitOutcome }) {
   const failures = bars.map((bar, x) => `M${x},10v${-10 * bar.failed}`)
   const delays = bars.map((bar, x) => `M${x},${10 - 10 * bar.failed}v${-10 * bar.slow}`)
   return (

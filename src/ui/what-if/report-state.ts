@@ -2,12 +2,12 @@
 
 import { describeMissed } from '#engine/import-export/app/left-out'
 import { describeRefused, errorsIn } from '#engine/import-export/remedies/refused-objects'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import { jsonEqual } from '#engine/std/json-equal'
 import { startTrialWorker } from '#hosts/worker/trial-worker'
 import { changesCluster } from '#teaching/what-if/cluster-changes'
-import { Pool } from '#teaching/what-if/pool'
-import type { Report, Visit } from '#teaching/what-if/report'
+import { TrialPool } from '#teaching/what-if/pool'
+import type { Report, VisitTarget } from '#teaching/what-if/report'
 import { runReport } from '#teaching/what-if/run-report'
 import { findShortcut } from '#teaching/what-if/shortcut'
 import { shownStream } from '../commands/visitors'
@@ -24,7 +24,7 @@ interface ReportState {
   /** The report from before the user's latest change of the cluster. */
   readonly previous?: Report | undefined
   /** Undefined unless experiments are running. */
-  readonly pool?: Pool | undefined
+  readonly pool?: TrialPool | undefined
   /** What the report was started for. */
   readonly subject?: Subject
   /** Whether it replaces a report on another subject. */
@@ -35,12 +35,12 @@ interface ReportState {
 
 /** A report holds for one history of changes, and one address. */
 interface Subject {
-  readonly changes: readonly Input[]
+  readonly changes: readonly RunInput[]
   /** Undefined for the app's front door. */
-  readonly visit: Visit | undefined
+  readonly visit: VisitTarget | undefined
 }
 
-function subjectOf(run: Run, inputs: readonly Input[]): Subject {
+function subjectOf(run: Run, inputs: readonly RunInput[]): Subject {
   const chosen = shownStream(run.present)
   const visit = chosen && { from: chosen.from, url: chosen.url, otherUrls: chosen.otherUrls }
   return { changes: inputs.filter(changesCluster), visit }
@@ -75,7 +75,7 @@ export async function startReport(run: Run): Promise<void> {
   old.pool?.close()
   // One core is left to the page, unless there are only two.
   const coreCount = Math.max(2, navigator.hardwareConcurrency - 1)
-  const pool = new Pool(startTrialWorker, Math.min(WORKERS_MAX, coreCount))
+  const pool = new TrialPool(startTrialWorker, Math.min(WORKERS_MAX, coreCount))
   const update = (change: ReportState) => store.getState().pool === pool && store.setState(change)
   store.setState({ pool, report: undefined, refusal: undefined })
   try {

@@ -1,7 +1,7 @@
 import { Check, Wrench } from 'lucide-react'
 import { useState } from 'react'
 import { diffOf } from '#teaching/what-if/fixes/diff'
-import type { Change, Report, WeakSpot } from '#teaching/what-if/report'
+import type { ManifestChange, Report, WeakSpot } from '#teaching/what-if/report'
 import { isSerious, spotText } from '#teaching/what-if/text/spot-text'
 import { Button } from '../base/controls/button'
 import { Unbroken } from '../base/controls/unbroken'
@@ -61,7 +61,7 @@ export function SpotCard({ spot, report }: { readonly spot: WeakSpot; readonly r
 
 interface AcceptProps {
   readonly id: string
-  readonly changes: readonly Change[]
+  readonly changes: readonly ManifestChange[]
   /** Describes a single fix. Undefined for all fixes. */
   readonly label?: string | undefined
 }

@@ -1,5 +1,5 @@
 // Shows an experiment's run on the stage. It has the measured start and fault, but visits never thin out.
-import type { Experiment, Report, Row } from '#teaching/what-if/report'
+import type { Experiment, Report, ReportRow } from '#teaching/what-if/report'
 import { FAST_SPEED } from '../commands/clock'
 import type { Run } from '../session/owners/run'
 import { timeOf } from '../session/owners/session'
@@ -15,7 +15,7 @@ const SHORT_OUTAGE_SECONDS = 60
 export const watchIdOf = ({ id, placement }: Experiment): string => `${id} ${placement}`
 
 /** Shows the cluster, paused, just before the experiment's fault. False if the replay was cancelled. */
-export async function watch(run: Run, { start }: Report, { experiment }: Row): Promise<boolean> {
+export async function watch(run: Run, { start }: Report, { experiment }: ReportRow): Promise<boolean> {
   openDialog(run.page, undefined)
   storyStore(run.page).getState().close()
   const isShown = await showHistory(run, start)
@@ -24,7 +24,7 @@ export async function watch(run: Run, { start }: Report, { experiment }: Row): P
 }
 
 /** Makes the fault. If the clock or the user has moved on, the experiment first returns to its start. */
-export async function playFault(run: Run, report: Report, row: Row): Promise<void> {
+export async function playFault(run: Run, report: Report, row: ReportRow): Promise<void> {
   const isAtStart = timeOf(run.shown) === report.start.time
   if (!isAtStart && !(await watch(run, report, row))) return
   const { outageSeconds = 0, findings = [] } = row.outcome ?? {}

@@ -7,7 +7,7 @@ import type { ClusterRecords } from './cluster-records'
 import { configure, handlerForPort } from './configuration'
 import { parseCorefile } from './corefile'
 import { knownDirectives, plugins } from './directives'
-import type { PluginDeps, Reply, Upstream } from './plugin'
+import type { PluginDeps, DnsReply, DnsUpstream } from './plugin'
 import { flagGap, flagSupport, optionSupport } from './support'
 
 const zone = `$TTL 1h
@@ -41,7 +41,7 @@ function server(text: string) {
         path
       ],
     addresses: () => ['10.244.0.2'],
-    exchange: ({ address }: Upstream, question: DnsMessage) => {
+    exchange: ({ address }: DnsUpstream, question: DnsMessage) => {
       const answer = new Future<DnsMessage | string>()
       const { name, type } = question
       upstreamQueries.push(`${name} ${address}`)
@@ -58,11 +58,11 @@ function server(text: string) {
   const source = { file: 'Corefile', text, allowedDirectives: knownDirectives, variables: {} }
   const blocks = parseCorefile({ ...source, read: deps.read })
   const { servers, startupHooks } = configure(blocks, deps, 53)
-  const query = (name: string, type = 'A', from = '10.244.0.5'): Reply => {
+  const query = (name: string, type = 'A', from = '10.244.0.5'): DnsReply => {
     const message = newDnsQuery(name, type, 7)
     const client = { client: from, port: 4_000, protocol: 'udp', size: 40 } as const
     const reply = handlerForPort(servers, 53)({ message, name, type, ...client })
-    return reply instanceof Future ? (reply.value as Reply) : reply
+    return reply instanceof Future ? (reply.value as DnsReply) : reply
   }
   return {
     said: logs,

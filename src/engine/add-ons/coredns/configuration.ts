@@ -2,10 +2,10 @@
 // package does.
 import { withPort } from '../../api/networking/address-range'
 import { type Micros, seconds } from '../../sim/time'
-import type { Directive, ServerBlock } from './corefile'
+import type { CorefileDirective, ServerBlock } from './corefile'
 import { plugins } from './directives'
 import { durationOf, type Handler, type PluginDeps, replyOf, wrongArgCount } from './plugin'
-import { type Binding, isLoopback, parseBinding } from './plugins/bind'
+import { type ListenAddresses, isLoopback, parseBinding } from './plugins/bind'
 import { corefileGaps } from './support'
 import { CorefileError } from './tokens'
 import { isWithin, parseZoneKey } from './zones'
@@ -16,7 +16,7 @@ export interface ReloadSettings {
 }
 
 /** One zone of a server block, with the block's plugin chain. */
-export interface ServedZone extends Binding {
+export interface ServedZone extends ListenAddresses {
   readonly zone: string
   readonly handler: Handler
   /** Whether the block has a `view`, which lets other blocks have the same zone. */
@@ -24,7 +24,7 @@ export interface ServedZone extends Binding {
 }
 
 /** The server configuration that results from a Corefile. */
-export interface Configuration {
+export interface DnsConfiguration {
   /** The zones of each port, in the Corefile's order. */
   readonly servers: ReadonlyMap<number, readonly ServedZone[]>
   readonly health: { readonly port: number; readonly lameduck: Micros } | undefined
@@ -54,7 +54,7 @@ export function configure(
   blocks: readonly ServerBlock[],
   deps: PluginDeps,
   defaultPort: number,
-): Configuration {
+): DnsConfiguration {
   const servers = new Map<number, ServedZone[]>()
   const startupHooks: (() => void)[] = []
   for (const { keys: keyStrings, directives } of blocks) {
@@ -88,7 +88,7 @@ export function configure(
   }
   for (const gap of corefileGaps(blocks)) deps.log('WARNING', deps.recordGap(gap))
   const all = blocks.flatMap(({ directives }) => directives)
-  const find = <T>(name: string, parse: (line: Directive) => T): T | undefined => {
+  const find = <T>(name: string, parse: (line: CorefileDirective) => T): T | undefined => {
     const line = all.find((directive) => directive.name === name)
     return line && withPluginName(name, () => parse(line))
   }
@@ -110,7 +110,7 @@ const overlaps = (a: ServedZone, b: ServedZone): boolean =>
   ((a.hasLoopback && b.hasLoopback) || (a.hasPodAddress && b.hasPodAddress))
 
 function buildChain(
-  directives: readonly Directive[],
+  directives: readonly CorefileDirective[],
   block: Parameters<NonNullable<ReturnType<typeof plugins.get>>>[1],
 ): Handler {
   let last = 'server'
@@ -142,7 +142,7 @@ function withPluginName<T>(name: string, setup: () => T): T {
  * Returns the handler for a port. It passes each query to the server block with the longest
  * matching zone, and responds with REFUSED if no zone matches.
  */
-export function handlerForPort(servers: Configuration['servers'], port: number): Handler {
+export function handlerForPort(servers: DnsConfiguration['servers'], port: number): Handler {
   const zones = servers.get(port)
   return (query) => {
     let found: ServedZone | undefined
@@ -159,7 +159,7 @@ export function handlerForPort(servers: Configuration['servers'], port: number):
 const portOf = ([address = '']: readonly string[], defaultPort: number) =>
   Number(/:(\d+)$/.exec(address)?.[1] ?? defaultPort)
 
-function parseHealth(line: Directive) {
+function parseHealth(line: CorefileDirective) {
   if (line.args.length > 1) wrongArgCount(line)
   let lameduck = 0
   for (const option of line.block) {
@@ -169,7 +169,7 @@ function parseHealth(line: Directive) {
   return { port: portOf(line.args, 8080), lameduck }
 }
 
-function parseReload(line: Directive): ReloadSettings {
+function parseReload(line: CorefileDirective): ReloadSettings {
   const [interval, jitter, ...more] = line.args.map(durationOf)
   if (more.length > 0) wrongArgCount(line)
   const found = {

@@ -3,7 +3,7 @@ import { ApiClient } from '../../client/api-client'
 import { systemAccount } from '../../client/service-account'
 import type { LineText, PodProgramContext } from '../../node/runtime/pod-program'
 import { recordComponentGap } from '../../sim/notices'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { type DnsMessage, decodeMessages, encodeMessage } from '../../userland/dns/message'
@@ -14,12 +14,12 @@ import type {
   ProtocolMessage,
 } from '../../userland/net/network'
 import { ClusterRecords } from './cluster-records'
-import { type Configuration, configure, handlerForPort } from './configuration'
+import { type DnsConfiguration, configure, handlerForPort } from './configuration'
 import { parseCorefile, type ServerBlock } from './corefile'
 import { knownDirectives } from './directives'
 import { Metrics } from './metrics'
 import { packetOf } from './packet'
-import type { PluginDeps, Query, Reply, Upstream } from './plugin'
+import type { PluginDeps, DnsQuery, DnsReply, DnsUpstream } from './plugin'
 import { extraArguments, flagGap } from './support'
 import { CorefileError } from './tokens'
 
@@ -41,13 +41,13 @@ export function coreDns(server: string, context: PodProgramContext): ProcessFact
   return (env) => new CoreDns(env, context, server)
 }
 
-class CoreDns implements Process {
+class CoreDns implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #version: string
   readonly #deps: PluginDeps
   readonly #metrics = new Metrics()
-  #running: Configuration | undefined
+  #running: DnsConfiguration | undefined
   /**
    * The canonical form of the Corefile that was last parsed, whether or not it could be applied.
    */
@@ -164,7 +164,7 @@ class CoreDns implements Process {
    * Starts the HTTP endpoints at once, and the DNS listeners after the Kubernetes caches have
    * synced or the wait for them has timed out.
    */
-  *#startServers(configuration: Configuration): Task<void> {
+  *#startServers(configuration: DnsConfiguration): Task<void> {
     this.#running = configuration
     this.#serveHttp(configuration)
     if (configuration.hasKubernetes) yield* this.#waitForCluster()
@@ -194,7 +194,7 @@ class CoreDns implements Process {
       this.#print('[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API')
   }
 
-  #serveHttp({ health, ready, metrics }: Configuration): void {
+  #serveHttp({ health, ready, metrics }: DnsConfiguration): void {
     const isSynced = () => !this.#running?.hasKubernetes || this.#deps.cluster.hasSynced
     const serve = (port: number | undefined, path: string, respond: () => HttpResponse) => {
       if (port === undefined) return
@@ -215,7 +215,7 @@ class CoreDns implements Process {
     })
   }
 
-  #listen({ servers }: Configuration): boolean {
+  #listen({ servers }: DnsConfiguration): boolean {
     const { network } = this.#context
     for (const [port, zones] of servers) {
       const isLoopbackOnly = !zones.some(({ hasPodAddress }) => hasPodAddress)
@@ -246,7 +246,7 @@ class CoreDns implements Process {
     let pending = questions.length
     questions.forEach((message, index) => {
       const query = queryOf(message, client, protocol)
-      const onReply = (reply: Reply) => {
+      const onReply = (reply: DnsReply) => {
         this.#metrics.count(query, reply)
         answers[index] = packetOf(query, reply).text
         if (--pending === 0) result.resolve(answers.join(''))
@@ -258,7 +258,7 @@ class CoreDns implements Process {
     return result.done ? (result.value as string) : result
   }
 
-  #exchange(to: Upstream, question: DnsMessage): Future<DnsMessage | string> {
+  #exchange(to: DnsUpstream, question: DnsMessage): Future<DnsMessage | string> {
     const result = new Future<DnsMessage | string>()
     const { network } = this.#context
     const { address, port, protocol } = to
@@ -283,7 +283,7 @@ class CoreDns implements Process {
    * The `reload` plugin: polls the Corefile for changes, such as a ConfigMap update that the
    * kubelet writes after a delay.
    */
-  #watchFile({ reload }: Configuration): void {
+  #watchFile({ reload }: DnsConfiguration): void {
     if (!reload) return
     const canonical = this.#canonicalCorefile
     this.#print(
@@ -343,7 +343,7 @@ class CoreDns implements Process {
     }
   }
 
-  #applyConfiguration(configuration: Configuration): void {
+  #applyConfiguration(configuration: DnsConfiguration): void {
     const { network } = this.#context
     const old = this.#running
     for (const port of old?.servers.keys() ?? []) {
@@ -368,7 +368,7 @@ class CoreDns implements Process {
  */
 const clientPort = (id: number) => 32_768 + (((id >> 1) * 40_503) % 28_000)
 
-function queryOf(message: DnsMessage, client: string, protocol: 'udp' | 'tcp'): Query {
+function queryOf(message: DnsMessage, client: string, protocol: 'udp' | 'tcp'): DnsQuery {
   const { id, name, type } = message
   const size = encodeMessage(message).length
   return { message, name: name.toLowerCase(), type, client, port: clientPort(id), protocol, size }

@@ -1,6 +1,6 @@
 // The Corefile parser. CoreDNS uses the `caddyfile` package of its Caddy fork for this.
 import {
-  type Token,
+  type CorefileToken,
   throwArgumentError,
   throwParseError,
   throwSyntaxError,
@@ -8,22 +8,22 @@ import {
 } from './tokens'
 
 /** One line of a Corefile: a directive, or an option in a directive's block. */
-export interface Statement {
+export interface CorefileLine {
   /** The name of the directive or option, which is the first token of its Corefile line. */
   readonly name: string
   readonly args: readonly string[]
   /** The last token of the line, whose position is reported in error messages. */
-  readonly last: Token
+  readonly last: CorefileToken
 }
 
-export interface Directive extends Statement {
-  readonly block: readonly Statement[]
+export interface CorefileDirective extends CorefileLine {
+  readonly block: readonly CorefileLine[]
 }
 
 export interface ServerBlock {
   /** The zones and ports that the server block serves, such as `.:53` or `example.org`. */
   readonly keys: readonly string[]
-  readonly directives: readonly Directive[]
+  readonly directives: readonly CorefileDirective[]
 }
 
 export interface CorefileSource {
@@ -45,8 +45,8 @@ export function parseCorefile(source: CorefileSource): readonly ServerBlock[] {
 
 class Parser {
   readonly #source: CorefileSource
-  readonly #tokens: Token[]
-  readonly #snippets = new Map<string, readonly Token[]>()
+  readonly #tokens: CorefileToken[]
+  readonly #snippets = new Map<string, readonly CorefileToken[]>()
   #position = 0
   #imports = 0
 
@@ -68,13 +68,13 @@ class Parser {
     return blocks
   }
 
-  get #token(): Token | undefined {
+  get #token(): CorefileToken | undefined {
     return this.#tokens[this.#position]
   }
 
   /** The most recently consumed token. */
-  get #last(): Token {
-    return this.#tokens[Math.min(this.#position, this.#tokens.length) - 1] as Token
+  get #last(): CorefileToken {
+    return this.#tokens[Math.min(this.#position, this.#tokens.length) - 1] as CorefileToken
   }
 
   #keys(): string[] {
@@ -105,7 +105,7 @@ class Parser {
     return keys
   }
 
-  #snippet(): readonly Token[] {
+  #snippet(): readonly CorefileToken[] {
     const open = this.#token ?? this.#last
     if (open.text !== '{') throwSyntaxError(open, '{')
     const first = ++this.#position
@@ -121,10 +121,10 @@ class Parser {
   /**
    * Parses the directives of a server block. The braces are optional in a file with a single block.
    */
-  #contents(): Directive[] {
+  #contents(): CorefileDirective[] {
     const hasBraces = this.#token?.text === '{'
     if (hasBraces) this.#position++
-    const directives: Directive[] = []
+    const directives: CorefileDirective[] = []
     for (let token = this.#token; token; token = this.#token) {
       if (token.text === '}') {
         this.#position++
@@ -139,12 +139,12 @@ class Parser {
     return directives
   }
 
-  #directive(first: Token): Directive {
+  #directive(first: CorefileToken): CorefileDirective {
     const name = this.#expandVariables(first.text)
     if (this.#source.allowedDirectives?.has(name) === false)
       throwParseError(first, `Unknown directive '${name}'`)
     const statement = this.#statement()
-    const block: Statement[] = []
+    const block: CorefileLine[] = []
     if (this.#token?.text !== '{' || this.#token.isFirst) return { ...statement, block }
     this.#position++
     for (let depth = 1; ;) {
@@ -163,10 +163,10 @@ class Parser {
   }
 
   /** Parses one Corefile directive or option, up to the end of the line or the next brace. */
-  #statement(): Statement {
+  #statement(): CorefileLine {
     const values: string[] = []
     do {
-      values.push(this.#expandVariables((this.#token as Token).text))
+      values.push(this.#expandVariables((this.#token as CorefileToken).text))
       this.#position++
     } while (this.#token && !this.#token.isFirst && !/^[{}]$/.test(this.#token.text))
     const [name = '', ...args] = values
@@ -188,7 +188,7 @@ class Parser {
     this.#position = start
   }
 
-  #readImport(target: string, at: Token): readonly Token[] {
+  #readImport(target: string, at: CorefileToken): readonly CorefileToken[] {
     const directory = at.file.slice(0, at.file.lastIndexOf('/'))
     const path = target.startsWith('/') ? target : `${directory}/${target}`
     const text = this.#source.read(path)

@@ -1,4 +1,4 @@
-import type { Query, Reply } from './plugin'
+import type { DnsQuery, DnsReply } from './plugin'
 
 const counters = {
   requests: 'coredns_dns_requests_total',
@@ -14,7 +14,7 @@ const help = {
 export class Metrics {
   readonly #counts = { requests: new Map<string, number>(), responses: new Map<string, number>() }
 
-  count({ type, protocol }: Query, { code }: Reply): void {
+  count({ type, protocol }: DnsQuery, { code }: DnsReply): void {
     const server = 'server="dns://:53",view="",zone="."'
     this.#add('requests', `family="1",proto="${protocol}",${server},type="${type}"`)
     this.#add('responses', `plugin="",rcode="${code}",${server}`)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { decodeMessages, hasBit, newDnsQuery } from '../../userland/dns/message'
 import { packetOf } from './packet'
-import { authoritative, type Query } from './plugin'
+import { authoritative, type DnsQuery } from './plugin'
 
 const name = 'web.default.svc.cluster.local.'
 
@@ -15,7 +15,7 @@ it.each([
   const answers = Array.from({ length: count }, (_, index) => {
     return { name, type: 'A', ttl: 30, data: `10.244.${index >> 8}.${index & 255}` }
   })
-  const query = { message: newDnsQuery(name, 'A', 1), protocol } as Query
+  const query = { message: newDnsQuery(name, 'A', 1), protocol } as DnsQuery
   const { text } = packetOf(query, authoritative(answers))
   const [, second] = decodeMessages(text + text) ?? []
   expect(text).toHaveLength(size)

@@ -5,7 +5,7 @@ import {
   encodeMessage,
   headerBits,
 } from '../../userland/dns/message'
-import type { Query, Reply } from './plugin'
+import type { DnsQuery, DnsReply } from './plugin'
 
 const defaultUdpSize = 512
 /** The size above which CoreDNS compresses a UDP response in any case, to avoid IP fragments. */
@@ -13,7 +13,7 @@ const fragmentSize = 1_480
 /** The size of an A record whose name is a compression pointer. */
 const recordSizeMin = 16
 
-export interface Packet {
+export interface DnsPacket {
   readonly message: DnsMessage
   /** The message in DNS wire format. */
   readonly text: string
@@ -24,7 +24,7 @@ export interface Packet {
  * UDP is compressed. If it still doesn't fit, it is truncated and gets the TC bit, so that the
  * client retries over TCP.
  */
-export function packetOf({ message, protocol }: Query, reply: Reply): Packet {
+export function packetOf({ message, protocol }: DnsQuery, reply: DnsReply): DnsPacket {
   const { id, name, type, udpSize, cookie } = message
   const { code, answers, authority, additional } = reply
   const bits = headerBits.qr | reply.bits | (message.bits & (headerBits.rd | headerBits.cd))
@@ -48,7 +48,7 @@ export function packetOf({ message, protocol }: Query, reply: Reply): Packet {
 }
 
 /** Compresses a message, and then drops records from its end until it fits. */
-function truncate(complete: DnsMessage, sizeMax: number): Packet {
+function truncate(complete: DnsMessage, sizeMax: number): DnsPacket {
   const { answers, authority, additional, bits } = complete
   let message = complete
   let text = encodeCompressed(message)

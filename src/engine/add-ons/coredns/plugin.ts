@@ -12,11 +12,11 @@ import {
   type ResponseCode,
 } from '../../userland/dns/message'
 import type { ClusterRecords } from './cluster-records'
-import type { Directive, Statement } from './corefile'
+import type { CorefileDirective, CorefileLine } from './corefile'
 import { CorefileError, throwArgumentError, throwParseError } from './tokens'
 import type { ZoneKey } from './zones'
 
-export interface Query {
+export interface DnsQuery {
   readonly message: DnsMessage
   /** The queried name, in lower case. */
   readonly name: string
@@ -33,7 +33,7 @@ export interface Query {
   readonly aliases?: number
 }
 
-export interface Reply {
+export interface DnsReply {
   readonly code: ResponseCode
   /**
    * The response's header flags, from `headerBits`: AA (authoritative) and RA (recursion
@@ -47,21 +47,21 @@ export interface Reply {
   readonly error?: string
 }
 
-export type ReplyOrFuture = Reply | Future<Reply>
-export type Handler = (query: Query) => ReplyOrFuture
+export type ReplyOrFuture = DnsReply | Future<DnsReply>
+export type Handler = (query: DnsQuery) => ReplyOrFuture
 
 const none: readonly DnsRecord[] = []
 
-export function replyOf(code: ResponseCode, overrides: Partial<Reply> = {}): Reply {
+export function replyOf(code: ResponseCode, overrides: Partial<DnsReply> = {}): DnsReply {
   return { code, bits: 0, answers: none, authority: none, additional: none, ...overrides }
 }
 
 export const authoritative = (
   answers: readonly DnsRecord[],
-  overrides: Partial<Reply> = {},
-): Reply => replyOf('NOERROR', { bits: headerBits.aa, answers, ...overrides })
+  overrides: Partial<DnsReply> = {},
+): DnsReply => replyOf('NOERROR', { bits: headerBits.aa, answers, ...overrides })
 
-export const replyFrom = (message: DnsMessage): Reply => ({
+export const replyFrom = (message: DnsMessage): DnsReply => ({
   ...replyOf(message.code),
   bits: hasBit(message, 'ra') ? headerBits.ra : 0,
   answers: message.answers,
@@ -75,10 +75,10 @@ export const replyFrom = (message: DnsMessage): Reply => ({
  */
 export function afterReply(
   answer: ReplyOrFuture,
-  next: (reply: Reply) => ReplyOrFuture,
+  next: (reply: DnsReply) => ReplyOrFuture,
 ): ReplyOrFuture {
   if (!(answer instanceof Future)) return next(answer)
-  const result = new Future<Reply>()
+  const result = new Future<DnsReply>()
   answer.onDone((reply) => {
     const nextReply = next(reply)
     if (nextReply instanceof Future) nextReply.onDone((value) => result.resolve(value))
@@ -87,7 +87,7 @@ export function afterReply(
   return result
 }
 
-export interface Upstream {
+export interface DnsUpstream {
   readonly address: string
   readonly port: number
   readonly protocol: 'udp' | 'tcp'
@@ -109,7 +109,7 @@ export interface PluginDeps extends GapRecorder {
    * Sends one query to an upstream server. Resolves to the response, or to Go's error message if
    * there is none.
    */
-  exchange(server: Upstream, question: DnsMessage): Future<DnsMessage | string>
+  exchange(server: DnsUpstream, question: DnsMessage): Future<DnsMessage | string>
   /** The cached cluster objects that the `kubernetes` plugin answers from. */
   readonly cluster: ClusterRecords
 }
@@ -131,20 +131,20 @@ export interface BlockContext {
  * A plugin's setup function. It takes the plugin's directives in one server block, and returns the
  * handler that processes each query.
  */
-export type Plugin = (lines: readonly Directive[], block: BlockContext, next: Handler) => Handler
+export type Plugin = (lines: readonly CorefileDirective[], block: BlockContext, next: Handler) => Handler
 
 /** Returns a plugin's only directive. Throws if the server block repeats the plugin. */
-export function onlyDirective(lines: readonly Directive[]): Directive {
+export function onlyDirective(lines: readonly CorefileDirective[]): CorefileDirective {
   const [line, second] = lines
   if (second) throw new CorefileError('this plugin can only be used once per Server Block')
-  return line as Directive
+  return line as CorefileDirective
 }
 
-export const unknownProperty = ({ name, last }: Statement): never =>
+export const unknownProperty = ({ name, last }: CorefileLine): never =>
   throwParseError(last, `unknown property '${name}'`)
 
 /** Throws the parse error for a line with too few or too many arguments. */
-export const wrongArgCount = ({ last }: Statement): never => throwArgumentError(last)
+export const wrongArgCount = ({ last }: CorefileLine): never => throwArgumentError(last)
 
 /** Parses a Go duration. Throws `CorefileError` if it is invalid. */
 export function durationOf(text: string): Micros {

@@ -6,7 +6,7 @@ import {
   unsimulatedOptions,
 } from '../../api/machinery/not-simulated'
 import type { Gap } from '../../std/gap'
-import type { Directive, ServerBlock } from './corefile'
+import type { CorefileDirective, ServerBlock } from './corefile'
 import { isAddress } from './zones'
 
 /** The simulated plugins, with their options. A rule type of `rewrite` counts as an option. */
@@ -45,7 +45,7 @@ export const optionSupport: ReadonlyMap<string, OptionSupport> = new Map(
 export const pluginSupport: OptionSupport = { simulated: [...optionSupport.keys()].join(' ') }
 export const flagSupport: OptionSupport = { simulated: 'conf dns.port p' }
 
-function optionsOf({ name, args, block }: Directive): readonly string[] {
+function optionsOf({ name, args, block }: CorefileDirective): readonly string[] {
   const options = block.map((option) => option.name)
   if (name === 'hosts') return options.filter((option) => !isAddress(option))
   if (name === 'loadbalance') return [...args.slice(0, 1), ...options]

@@ -1,5 +1,5 @@
 /** A token of a Corefile. */
-export interface Token {
+export interface CorefileToken {
   readonly text: string
   readonly file: string
   /** The line on which the token starts, counted from 1. */
@@ -12,8 +12,8 @@ export interface Token {
  * Splits a Corefile into tokens at whitespace. A quoted string is one token, and a comment runs
  * from `#` to the end of its line.
  */
-export function tokenizeCorefile(text: string, file: string): Token[] {
-  const tokens: Token[] = []
+export function tokenizeCorefile(text: string, file: string): CorefileToken[] {
+  const tokens: CorefileToken[] = []
   let line = 1
   let isFirst = true
   const part = /\n|[^\S\n]+|#[^\n]*|"((?:[^"\\]|\\[\s\S])*)"?|[^\s"]\S*/g
@@ -34,13 +34,13 @@ export function tokenizeCorefile(text: string, file: string): Token[] {
 /** An error in a Corefile. The message matches CoreDNS's. */
 export class CorefileError extends Error {}
 
-const positionOf = ({ file, line }: Token) => `${file}:${line}`
+const positionOf = ({ file, line }: CorefileToken) => `${file}:${line}`
 
-export function throwParseError(token: Token, text: string): never {
+export function throwParseError(token: CorefileToken, text: string): never {
   throw new CorefileError(`${positionOf(token)} - Error during parsing: ${text}`)
 }
 
-export function throwArgumentError(token: Token): never {
+export function throwArgumentError(token: CorefileToken): never {
   throwParseError(
     token,
     token.text === '{'
@@ -49,7 +49,7 @@ export function throwArgumentError(token: Token): never {
   )
 }
 
-export function throwSyntaxError(token: Token, expected: string): never {
+export function throwSyntaxError(token: CorefileToken, expected: string): never {
   const message = `Syntax error: Unexpected token '${token.text}', expecting '${expected}'`
   throw new CorefileError(`${positionOf(token)} - ${message}`)
 }

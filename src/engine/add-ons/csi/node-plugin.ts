@@ -9,7 +9,7 @@ import {
 } from '../../client/csi-node'
 import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
-import type { Process, ProcessEnv } from '../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import {
@@ -41,7 +41,7 @@ const noDevice = (volumeId: string): CsiResult => ({
  * The driver's node plugin: the CSI `Node` service, and node-driver-registrar's registration with
  * the kubelet. It runs on every node, so it has no timers and no API client.
  */
-export class NodePlugin implements Process, CsiNodeService {
+export class NodePlugin implements MachineProcess, CsiNodeService {
   readonly #env: ProcessEnv
   readonly #options: DriverOptions
   readonly #log: Logger

@@ -3,7 +3,7 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { withPort } from '../../api/networking/address-range'
 
 /** A backend address that a proxy can send a request to. */
-export interface Endpoint {
+export interface ProxyEndpoint {
   /** An IP address, or the DNS name of an ExternalName Service. */
   readonly host: string
   readonly port: number
@@ -12,7 +12,7 @@ export interface Endpoint {
 }
 
 /** Returns an endpoint's name in request traces: its pod, or else `host:port`. */
-export const endpointName = ({ pod, host, port }: Endpoint): string => pod ?? withPort(host, port)
+export const endpointName = ({ pod, host, port }: ProxyEndpoint): string => pod ?? withPort(host, port)
 
 /**
  * Looks up Services and their EndpointSlices by `namespace/name`, for proxies that send directly to
@@ -24,8 +24,8 @@ export interface ServiceLookup {
 }
 
 /** Returns the ready TCP endpoints behind one port of a Service. */
-export function readyEndpoints(port: ServicePort, slices: readonly EndpointSlice[]): Endpoint[] {
-  const found = new Map<string, Endpoint>()
+export function readyEndpoints(port: ServicePort, slices: readonly EndpointSlice[]): ProxyEndpoint[] {
+  const found = new Map<string, ProxyEndpoint>()
   for (const slice of slices) {
     const slicePort = slice.ports?.find(({ name }) => (name ?? '') === (port.name ?? ''))
     if (slicePort?.port === undefined || (slicePort.protocol ?? 'TCP') !== 'TCP') continue

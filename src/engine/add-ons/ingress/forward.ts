@@ -1,8 +1,8 @@
 import type { Clock } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { HttpRequest, HttpResponse, Network, NetworkResult } from '../../userland/net/network'
-import type { Endpoint } from './endpoints'
+import type { HttpRequest, HttpResponse, SocketNetwork, NetworkResult } from '../../userland/net/network'
+import type { ProxyEndpoint } from './endpoints'
 
 export interface ProxyTimeouts {
   readonly connect: Micros
@@ -25,8 +25,8 @@ const connectCheckDelay: Micros = seconds(1)
  * distinguishes an unreachable endpoint (connect timeout) from a slow one (read timeout).
  */
 export function* forward(
-  deps: { readonly network: Network; readonly clock: Clock },
-  { host, port }: Endpoint,
+  deps: { readonly network: SocketNetwork; readonly clock: Clock },
+  { host, port }: ProxyEndpoint,
   request: HttpRequest,
   timeouts: ProxyTimeouts,
 ): Task<ForwardResult> {

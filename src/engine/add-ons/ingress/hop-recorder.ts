@@ -2,7 +2,7 @@ import { withPort } from '../../api/networking/address-range'
 import type { HopSink, RuleHop, ServiceHop } from '../../lab/traffic/hops'
 import { pathOf } from '../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
-import { type Endpoint, endpointName } from './endpoints'
+import { type ProxyEndpoint, endpointName } from './endpoints'
 import { hostOf } from './host-names'
 
 /** The machine and pod in which a proxy runs. */
@@ -13,11 +13,11 @@ export interface ProxyLocation {
 }
 
 /** One port of a Service, with the endpoints that a proxy sends requests to. */
-export interface Backend {
+export interface HopBackend {
   /** The Service, as `namespace/name`. */
   readonly service: string
   readonly port: string
-  readonly endpoints: readonly Endpoint[]
+  readonly endpoints: readonly ProxyEndpoint[]
 }
 
 /**
@@ -61,7 +61,7 @@ export class HopRecorder {
    * Records an attempt to send the request to an endpoint, or, without `endpoint`, that the Service
    * has none. Returns the child trace for this attempt.
    */
-  recordAttempt({ service, port, endpoints }: Backend, endpoint?: Endpoint): HopSink {
+  recordAttempt({ service, port, endpoints }: HopBackend, endpoint?: ProxyEndpoint): HopSink {
     const { machine, pod } = this.#proxy
     const hop: ServiceHop = {
       type: 'service',

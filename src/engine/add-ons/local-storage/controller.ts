@@ -9,7 +9,7 @@ import { InformerSet } from '../../client/informer'
 import { ignoreNotFound, isAlreadyExists, isNotFound, syncError } from '../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../client/work-queue'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
-import type { Process, ProcessEnv } from '../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Logger } from '../in-cluster/logger'
@@ -34,20 +34,20 @@ export interface VolumeRequest {
 }
 
 /** Creates and removes the directories of volumes. A returned string is an error message. */
-export interface Provisioner {
+export interface LocalProvisioner {
   readonly name: string
   provision(request: VolumeRequest): Task<{ annotations: object; spec: object } | string>
   delete(volume: PersistentVolume): Task<string | undefined>
 }
 
 /** The `ProvisionController` of sig-storage-lib-external-provisioner, without leader election. */
-export class ProvisionController implements Process {
+export class ProvisionController implements MachineProcess {
   readonly #pod: ProvisionerPod
-  readonly #provisioner: Provisioner
+  readonly #provisioner: LocalProvisioner
   readonly #recorder: EventRecorder
   readonly #informers: InformerSet
 
-  constructor(pod: ProvisionerPod, provisioner: Provisioner) {
+  constructor(pod: ProvisionerPod, provisioner: LocalProvisioner) {
     const { env, client, context, log } = pod
     const { name, uid } = context.pod
     this.#pod = pod

@@ -3,13 +3,13 @@ import { wait } from '../../sim/task'
 import { errorText } from '../../userland/files/errno'
 import type { UserFiles } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
-import type { Provisioner, ProvisionerPod } from './controller'
+import type { LocalProvisioner, ProvisionerPod } from './controller'
 
 /**
  * minikube's `hostPathProvisioner`. It creates directories on its own node, and its volumes have no
  * node affinity, so a pod on another node finds an empty directory.
  */
-export function hostPathProvisioner({ env, context, log }: ProvisionerPod): Provisioner {
+export function hostPathProvisioner({ env, context, log }: ProvisionerPod): LocalProvisioner {
   const { files, pod } = context
   return {
     name: 'k8s.io/minikube-hostpath',

@@ -10,7 +10,7 @@ import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { refusedGap } from '../../std/gap'
 import { parseYaml } from '../../std/yaml-text'
-import type { Provisioner, ProvisionerPod, VolumeRequest } from './controller'
+import type { LocalProvisioner, ProvisionerPod, VolumeRequest } from './controller'
 
 const nodeAnnotation = 'local.path.provisioner/selected-node'
 const otherNodes = 'DEFAULT_PATH_FOR_NON_LISTED_NODES'
@@ -24,7 +24,7 @@ interface Directory {
   readonly sizeBytes: number
 }
 
-export function localPathProvisioner(pod: ProvisionerPod): Provisioner {
+export function localPathProvisioner(pod: ProvisionerPod): LocalProvisioner {
   const http = () => ({ status: 200, headers: {}, body: '' })
   pod.context.network.listen(healthPort, 1, { name: 'local-path-provisioner', http })
   return {

@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import type { Status } from '../../api/generated/meta-v1'
 import { negotiate } from '../../api/machinery/negotiation'
 import { addQuantity, formatQuantity, mustQuantity } from '../../api/machinery/quantity'
-import type { Query, RequestInfo } from '../../api/machinery/request-info'
+import type { QueryParameters, RequestInfo } from '../../api/machinery/request-info'
 import {
   matchesLabels,
   parseFieldSelector,
@@ -21,13 +21,13 @@ import { type IncludeObject, tableOf } from '../../api/tables/table'
 import type { ApiResponse } from '../../client/request'
 import type { Micros } from '../../sim/time'
 import { compareText } from '../../std/go-text'
-import type { Storage } from './storage'
+import type { MetricsStorage } from './storage'
 
 type Metrics = NodeMetrics | PodMetrics
 
 /** The objects that metrics-server watches, and the samples that it has of them. */
 export interface MetricsSources {
-  readonly storage: Storage
+  readonly storage: MetricsStorage
   nodes(): readonly Node[]
   /** Returns the running pods of a namespace, or all of them if `namespace` is empty. */
   pods(namespace: string): readonly Pod[]
@@ -35,7 +35,7 @@ export interface MetricsSources {
 
 export interface MetricsRequest {
   readonly info: RequestInfo
-  readonly query: Query
+  readonly query: QueryParameters
   readonly accept: string | undefined
   readonly now: Micros
 }
@@ -84,7 +84,7 @@ export const statusResponse = (status: Status): ApiResponse => ({
 })
 
 /** Returns the predicate of a list's selectors, or the Status that refuses them. */
-function parseSelectors(query: Query): ((object: KubeObject) => boolean) | Status {
+function parseSelectors(query: QueryParameters): ((object: KubeObject) => boolean) | Status {
   const labels = parseLabelSelector(query.labelSelector ?? '')
   if (!labels.ok) return badRequestStatus(labels.error)
   const fields = parseFieldSelector(query.fieldSelector ?? '')

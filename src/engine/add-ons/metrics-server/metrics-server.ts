@@ -12,7 +12,7 @@ import type { Reflector } from '../../client/reflector'
 import type { ApiResponse } from '../../client/request'
 import { isNotFound } from '../../client/result'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { lazyReader } from '../../userland/files/lazy-file'
@@ -23,9 +23,9 @@ import { inClusterClient } from '../in-cluster/client'
 import { Logger } from '../in-cluster/logger'
 import { type AuthConfig, DelegatedAuth, trustedCas } from './delegated-auth'
 import { type MetricsSources, serveMetricsApi, statusResponse } from './metrics-api'
-import { type Options, parseOptions } from './options'
+import { type MetricsOptions, parseOptions } from './options'
 import { Scraper } from './scraper'
-import { Storage } from './storage'
+import { MetricsStorage } from './storage'
 
 const userAgent = 'metrics-server/v0.9.0 (linux/amd64) kubernetes'
 /** The exit code of a Go program that panics, as metrics-server does on every startup error. */
@@ -49,11 +49,11 @@ function panic(env: ProcessEnv, { print }: PodProgramContext, error: string): vo
   env.exit(exitPanic)
 }
 
-class MetricsServer implements Process, MetricsSources {
-  readonly storage: Storage
+class MetricsServer implements MachineProcess, MetricsSources {
+  readonly storage: MetricsStorage
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
-  readonly #options: Options & { readonly server: string }
+  readonly #options: MetricsOptions & { readonly server: string }
   readonly #client: ApiClient
   readonly #log: Logger
   readonly #informers: InformerSet
@@ -63,12 +63,12 @@ class MetricsServer implements Process, MetricsSources {
   constructor(
     env: ProcessEnv,
     context: PodProgramContext,
-    options: Options & { readonly server: string },
+    options: MetricsOptions & { readonly server: string },
   ) {
     this.#env = env
     this.#context = context
     this.#options = options
-    this.storage = new Storage(options.resolution)
+    this.storage = new MetricsStorage(options.resolution)
     this.#client = this.#createClient(env)
     this.#log = new Logger(env, context, 'server.go')
     this.#informers = new InformerSet(env, this.#client, (_, text) => this.#log.errorLine(text))

@@ -8,7 +8,7 @@ import { defineFlags, type Flags } from '../../std/pflag/flags'
 import { parseFlagSet } from '../../std/pflag/parse'
 import { serviceAccountDirectory } from '../in-cluster/client'
 
-export interface Options {
+export interface MetricsOptions {
   readonly securePort: number
   readonly certDir: string
   readonly resolution: Micros
@@ -48,7 +48,7 @@ const definitions = defineFlags({
 
 const resolutionMin = seconds(10)
 
-function validate(options: Options, flags: Flags): readonly string[] {
+function validate(options: MetricsOptions, flags: Flags): readonly string[] {
   const { resolution, kubeletTimeout, skipsKubeletVerification } = options
   const [period, timeout] = [resolution, kubeletTimeout].map((t) => formatGoDuration(t * 1000))
   const checks: readonly (readonly [isInvalid: boolean, message: string])[] = [
@@ -70,12 +70,12 @@ function validate(options: Options, flags: Flags): readonly string[] {
 }
 
 /** Returns the error message if a flag is unknown or invalid. */
-export function parseOptions(args: readonly string[]): Options | string {
+export function parseOptions(args: readonly string[]): MetricsOptions | string {
   const { flags, error } = parseFlagSet(definitions, args)
   if (error) return error.message
   const selector = parseLabelSelector(flags.text('node-selector'))
   if (!selector.ok) return selector.error
-  const options: Options = {
+  const options: MetricsOptions = {
     securePort: flags.number('secure-port'),
     certDir: flags.text('cert-dir'),
     resolution: flags.duration('metric-resolution'),

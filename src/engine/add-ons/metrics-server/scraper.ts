@@ -22,7 +22,7 @@ import type { NetworkError } from '../../userland/net/network'
 import { reasonPhrases } from '../../userland/net/statuses'
 import { serviceAccountToken } from '../in-cluster/client'
 import { Logger } from '../in-cluster/logger'
-import type { Options } from './options'
+import type { MetricsOptions } from './options'
 import type { Batch } from './storage'
 
 const deadlineExceeded = 'context deadline exceeded'
@@ -38,11 +38,11 @@ function describeFailure(failure: CallFailure | NetworkError, address: string): 
 export class Scraper {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
-  readonly #options: Options
+  readonly #options: MetricsOptions
   readonly #log: Logger
   readonly #path: string
 
-  constructor(env: ProcessEnv, context: PodProgramContext, options: Options) {
+  constructor(env: ProcessEnv, context: PodProgramContext, options: MetricsOptions) {
     this.#env = env
     this.#context = context
     this.#options = options

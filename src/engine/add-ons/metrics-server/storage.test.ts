@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { NodeStats } from '../../api/kubelet-stats'
 import { seconds } from '../../sim/time'
-import { Storage } from './storage'
+import { MetricsStorage } from './storage'
 
 const node = { metadata: { name: 'n' } } as Node
 const pod = { metadata: { name: 'p', namespace: 'default' }, spec: { nodeName: 'n' } } as Pod
@@ -15,8 +15,8 @@ function batch(at: number, startedAt = 0): Map<string, NodeStats> {
   return new Map([['n', { at: seconds(at), ...usage, pods } as unknown as NodeStats]])
 }
 
-function storing(...batches: Map<string, NodeStats>[]): Storage {
-  const storage = new Storage(seconds(15))
+function storing(...batches: Map<string, NodeStats>[]): MetricsStorage {
+  const storage = new MetricsStorage(seconds(15))
   for (const one of batches) storage.store(one)
   return storage
 }

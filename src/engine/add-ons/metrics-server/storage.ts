@@ -1,7 +1,7 @@
 // Keeps the last two scrapes, and calculates CPU rates from them: metrics-server's `pkg/storage`.
 // It calculates only when a client asks, so a scrape costs nothing per pod.
 import type { Node, Pod } from '../../api/generated/core-v1'
-import type { NodeStats, PodStats, Usage } from '../../api/kubelet-stats'
+import type { NodeStats, PodStats, StatsUsage } from '../../api/kubelet-stats'
 import { formatQuantity, mustQuantity, quantityOf } from '../../api/machinery/quantity'
 import { formatTime } from '../../api/machinery/time'
 import type { NodeMetrics, PodMetrics, ResourceUsage } from '../../api/metrics'
@@ -15,7 +15,7 @@ export type Batch = ReadonlyMap<string, NodeStats>
 /** A container this old can be measured from its start, without an earlier sample. */
 const freshContainerAgeMin = seconds(10)
 
-function usageBetween(cpuMicrosBefore: number, last: Usage, window: Micros): ResourceUsage {
+function usageBetween(cpuMicrosBefore: number, last: StatsUsage, window: Micros): ResourceUsage {
   const nanocores = Math.trunc((Math.max(last.cpuMicros - cpuMicrosBefore, 0) / window) * 1e9)
   return {
     cpu: formatQuantity(mustQuantity(`${nanocores}n`)),
@@ -37,7 +37,7 @@ function findPod(stats: NodeStats | undefined, { metadata }: Pod): PodStats | un
   )
 }
 
-export class Storage {
+export class MetricsStorage {
   readonly #resolution: Micros
   #last: Batch = new Map()
   #previous: Batch = new Map()

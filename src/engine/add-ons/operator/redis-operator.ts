@@ -18,7 +18,7 @@ import type { Result } from '../../client/request'
 import { ignoreNotFound, isNotFound } from '../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../client/work-queue'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { inClusterClient } from '../in-cluster/client'
 import {
@@ -39,7 +39,7 @@ export function redisOperator(server: string, context: PodProgramContext): Proce
   return (env) => new RedisOperator(env, context, server)
 }
 
-class RedisOperator implements Process {
+class RedisOperator implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #client: ApiClient

@@ -1,7 +1,7 @@
 import type { KubeObject, ResourceRef } from '../../api/object'
 import type { ApiClient } from '../../client/api-client'
 import {
-  type ApiResource,
+  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   findKind,
@@ -14,7 +14,7 @@ import type { Reflector } from '../../client/reflector'
 import type { ProcessEnv } from '../../sim/process'
 import { type Future, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { Log } from './log'
+import type { ScriptLog } from './log'
 import { CallError } from './values'
 
 const discoveryIntervalMin: Micros = seconds(1)
@@ -23,30 +23,30 @@ const discoveryIntervalMin: Micros = seconds(1)
 export class Caches {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
-  readonly #log: Log
+  readonly #log: ScriptLog
   readonly #informers = new Map<string, Informer<KubeObject>>()
-  #resources: readonly ApiResource[] = []
+  #resources: readonly ResourceVersionInfo[] = []
   #discovery: Future<CallError | undefined> | undefined
   #discoveredAt: Micros = 0
 
-  constructor(env: ProcessEnv, client: ApiClient, log: Log) {
+  constructor(env: ProcessEnv, client: ApiClient, log: ScriptLog) {
     this.#env = env
     this.#client = client
     this.#log = log
   }
 
-  resourceNamed(name: string): Task<ApiResource> {
+  resourceNamed(name: string): Task<ResourceVersionInfo> {
     const missing = `the server doesn't have a resource type "${name}"`
     return this.#find((all) => findResource(all, name), missing)
   }
 
-  resourceOfKind(apiVersion: string, kind: string): Task<ApiResource> {
+  resourceOfKind(apiVersion: string, kind: string): Task<ResourceVersionInfo> {
     const missing = `no matches for kind "${kind}" in version "${apiVersion}"`
     return this.#find((all) => findKind(all, apiVersion, kind), missing)
   }
 
   /** Starts an informer on first use, and waits for its first list, however long that is refused. */
-  *storeOf(resource: ApiResource): Task<Reflector<KubeObject>> {
+  *storeOf(resource: ResourceVersionInfo): Task<Reflector<KubeObject>> {
     if (!resource.verbs.includes('watch')) {
       throw new CallError(`${fullName(resource)} can't be watched, so no cache can hold them`)
     }
@@ -67,9 +67,9 @@ export class Caches {
   }
 
   *#find(
-    search: (all: readonly ApiResource[]) => ApiResource | undefined,
+    search: (all: readonly ResourceVersionInfo[]) => ResourceVersionInfo | undefined,
     missing: string,
-  ): Task<ApiResource> {
+  ): Task<ResourceVersionInfo> {
     const known = search(this.#resources)
     if (known) return known
     const now = this.#env.clock.monotonic()
@@ -84,7 +84,7 @@ export class Caches {
   }
 
   *#discover(): Task<CallError | undefined> {
-    const resources: ApiResource[] = []
+    const resources: ResourceVersionInfo[] = []
     for (const path of ['/api', '/apis']) {
       const request = { method: 'GET', path, accept: discoveryMediaType } as const
       const result = yield* this.#client.request<Discovery>(request)

@@ -1,5 +1,5 @@
 import { controllerOf, type KubeObject, keyOf, type ResourceRef, splitKey } from '../../api/object'
-import type { ApiResource } from '../../client/discovery'
+import type { ResourceVersionInfo } from '../../client/discovery'
 import { localError } from '../../client/result'
 import {
   defaultDelays,
@@ -15,9 +15,9 @@ import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { parseGoDuration } from '../../std/go-duration'
 import type { Caches } from './caches'
-import type { History } from './history'
-import { type Log, parseError } from './log'
-import type { Completion, Script } from './script'
+import type { ReconcileHistory } from './history'
+import { type ScriptLog, parseError } from './log'
+import type { CallOutcome, ScriptLoop } from './script'
 import { CallError, stringOf } from './values'
 
 const missingResourceRetry: Micros = seconds(10)
@@ -30,21 +30,21 @@ const reportedKeysMax = 8
 const routineFailuresMax = 3
 
 interface Parts {
-  readonly script: Script
+  readonly script: ScriptLoop
   readonly caches: Caches
-  readonly history: History
-  readonly log: Log
+  readonly history: ReconcileHistory
+  readonly log: ScriptLog
   readonly sender: StepActor
   /** Called if a watched resource can't be listed in time. */
   onSyncTimeout(resource: string): void
 }
 
 /** controller-runtime's `Controller`: watches fill a queue of keys, which one worker reconciles. */
-export class Controller {
+export class ScriptController {
   readonly #env: ProcessEnv
   readonly #parts: Parts
   readonly #queue: WorkQueue
-  readonly #watched: ApiResource[] = []
+  readonly #watched: ResourceVersionInfo[] = []
   #isRunning = false
 
   constructor(env: ProcessEnv, parts: Parts) {
@@ -155,7 +155,7 @@ function ownerKey(
   return namespaced && namespace ? `${namespace}/${owner.name}` : owner.name
 }
 
-function resultOf(completion: Completion): SyncResult {
+function resultOf(completion: CallOutcome): SyncResult {
   if ('error' in completion) return { ok: false, error: localError(completion.error) }
   const { requeueAfter } = completion.value
   const delay = requeueAfter ? parseGoDuration(stringOf(requeueAfter)) : 0

@@ -1,12 +1,12 @@
 // Explains why a script's sandbox has ended.
 import { parseError } from './log'
 import { memoryBytesMax } from './sandbox/quickjs'
-import type { Fault } from './sandbox/sandbox'
+import type { SandboxFault } from './sandbox/sandbox'
 
 /** The CPU time for loading the module, for one reconcile, or for a timer between reconciles. */
 export const budgetSeconds = 10
 
-const predicates: Record<Fault, string> = {
+const predicates: Record<SandboxFault, string> = {
   fuel: `used its whole budget of ${budgetSeconds}s of CPU time. Look for an endless loop or a slow regular expression.`,
   memory: `ran out of memory. A script can use ${memoryBytesMax / 2 ** 20}Mi, or its container's limit if that is lower.`,
   stack: 'ended in a stack overflow. Look for endless recursion, or deeply nested code or data.',
@@ -18,7 +18,7 @@ const linesAheadMax = 5
 
 /** Returns a sentence without its subject, and then the frames of `stack`. */
 export function describeFault(
-  fault: Fault,
+  fault: SandboxFault,
   stack: string,
   readModule: (path: string) => string | undefined,
 ): string {

@@ -8,7 +8,7 @@ const callsMax = 40
 type Entry = { -readonly [field in keyof Reconcile]: Reconcile[field] }
 
 /** The latest reconciles of a script, with what each read and wrote. */
-export class History {
+export class ReconcileHistory {
   /** Newest first. */
   readonly #entries: Entry[] = []
   #count = 0

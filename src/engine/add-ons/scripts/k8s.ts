@@ -6,11 +6,11 @@ import type { ScriptCall } from '../../lab/inspections/scripts'
 import type { Task } from '../../sim/task'
 import { closestWord } from '../../std/closest-word'
 import type { Caches } from './caches'
-import type { Call } from './script'
+import type { K8sCall } from './script'
 import { parseSelector } from './selector'
 import {
   CallError,
-  type Fields,
+  type ScriptFields,
   fieldsOf,
   nameLengthMax,
   optionsOf,
@@ -19,11 +19,11 @@ import {
   requireString,
   stringOf,
 } from './values'
-import type { Writer } from './writer'
+import type { ScriptWriter } from './writer'
 
-export interface CallContext extends Pick<Call, 'chargeScan'> {
+export interface CallContext extends Pick<K8sCall, 'chargeScan'> {
   readonly caches: Caches
-  readonly writer: Writer
+  readonly writer: ScriptWriter
   readonly recorder: EventRecorder
   readonly fieldManager: string
   /** The pod's namespace. */
@@ -168,7 +168,7 @@ function* readObject(context: CallContext, [value, options]: readonly unknown[])
   context.record({ kind, name: stringOf(given.name).slice(0, nameLengthMax) })
   const ownerNamespace = fieldsOf(fieldsOf(owner).metadata).namespace
   const namespace = namespaceFor(context, ref, given.namespace || ownerNamespace)
-  const placed: Fields = { ...given, namespace }
+  const placed: ScriptFields = { ...given, namespace }
   const metadata = owner === undefined ? placed : withController(placed, owner)
   const pathTo = (subresource?: string) =>
     resourcePath(ref, { namespace, name: requireName(given.name, 'metadata.name'), subresource })
@@ -176,7 +176,7 @@ function* readObject(context: CallContext, [value, options]: readonly unknown[])
 }
 
 /** `controllerutil.SetControllerReference`, with its messages. */
-function withController(metadata: Fields, owner: unknown): Fields {
+function withController(metadata: ScriptFields, owner: unknown): ScriptFields {
   const { apiVersion, kind, metadata: ownerMetadata } = requireFields(owner, 'the owner')
   const { name, uid, namespace } = requireFields(ownerMetadata, "the owner's metadata")
   if (namespace && namespace !== metadata.namespace) {

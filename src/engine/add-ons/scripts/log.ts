@@ -21,7 +21,7 @@ export function parseError(text: string): ScriptProblem & { readonly frames: rea
 }
 
 /** Writes the container's log in the format of controller-runtime, and keeps the open problems. */
-export class Log {
+export class ScriptLog {
   readonly #clock: Clock
   readonly #context: PodProgramContext
   readonly #problems = new Map<string, ScriptProblem>()

@@ -4,24 +4,24 @@ import { EventRecorder } from '../../client/event-recorder'
 import { candidateIdentity, LeaderElection } from '../../client/leader-election'
 import type { ScriptReport } from '../../lab/inspections/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
-import type { Cause } from '../../sim/causes'
+import type { EventCause } from '../../sim/causes'
 import { recordComponentGap } from '../../sim/notices'
-import type { Process, ProcessEnv } from '../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { refusedGap } from '../../std/gap'
 import type { PortService } from '../../userland/net/network'
 import { inClusterClient } from '../in-cluster/client'
 import { Caches } from './caches'
-import { Controller } from './controller'
-import { History } from './history'
+import { ScriptController } from './controller'
+import { ReconcileHistory } from './history'
 import { type CallContext, callMethod } from './k8s'
-import { Log } from './log'
-import { type Options, parseOptions, watchedResources } from './options'
+import { ScriptLog } from './log'
+import { type ScriptOptions, parseOptions, watchedResources } from './options'
 import { runningScriptsMax, type ScriptRegistry } from './registry'
 import { canCompileWebAssembly } from './sandbox/quickjs'
-import { type Call, mainPid, Script } from './script'
+import { type K8sCall, mainPid, ScriptLoop } from './script'
 import { CallError } from './values'
-import { Writer } from './writer'
+import { ScriptWriter } from './writer'
 
 interface ClusterParts {
   readonly server: string
@@ -47,18 +47,18 @@ const healthProbes: PortService = {
  * The program of the image `kubarium.local/controller`: controller-runtime's `Manager`. It loads the
  * user's module, takes the Lease if asked to, and starts the controller.
  */
-export class Manager implements Process {
+export class Manager implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #registry: ScriptRegistry
-  readonly #options: Options
+  readonly #options: ScriptOptions
   readonly #client: ApiClient
-  readonly #log: Log
-  readonly #history = new History()
+  readonly #log: ScriptLog
+  readonly #history = new ReconcileHistory()
   readonly #api: Omit<CallContext, 'record' | 'chargeScan'>
   #digest: string | undefined
   #election: LeaderElection | undefined
-  #controller: Controller | undefined
+  #controller: ScriptController | undefined
 
   constructor(env: ProcessEnv, context: PodProgramContext, { server, registry }: ClusterParts) {
     this.#env = env
@@ -71,13 +71,13 @@ export class Manager implements Process {
       pod,
       userAgent: `${this.#actor}/v0.0.0`,
     })
-    this.#log = new Log(env.clock, context)
+    this.#log = new ScriptLog(env.clock, context)
     const recorder = new EventRecorder(env, this.#client, this.#actor)
     recorder.onRejected = (message) => this.#log.error('Server rejected event', message)
     const usage = registry.usageOf(context.pod.uid)
     this.#api = {
       caches: new Caches(env, this.#client, this.#log),
-      writer: new Writer(env.clock, this.#client, { log: this.#log, usage }),
+      writer: new ScriptWriter(env.clock, this.#client, { log: this.#log, usage }),
       recorder,
       fieldManager: this.#actor,
       defaultNamespace: context.pod.namespace,
@@ -114,7 +114,7 @@ export class Manager implements Process {
     if (probePort && !this.#context.network.listen(probePort, mainPid, healthProbes)) {
       return this.#fail(`listen tcp :${probePort}: bind: address already in use`)
     }
-    const script = new Script(env, this.#context, { log, call: (call) => this.#call(call) })
+    const script = new ScriptLoop(env, this.#context, { log, call: (call) => this.#call(call) })
     this.#digest = script.digestOf(path)
     const loaded = yield* wait(script.run('load', path, `Loading ${path}`))
     const resources = 'error' in loaded ? loaded.error : watchedResources(loaded.value)
@@ -127,13 +127,13 @@ export class Manager implements Process {
         `failed to wait for ${this.#options.name} caches to sync kind source: ${resource}: timed out waiting for cache to be synced for kind source: ${resource}`,
       )
     const history = this.#history
-    this.#controller = new Controller(env, { script, caches, log, sender, history, onSyncTimeout })
+    this.#controller = new ScriptController(env, { script, caches, log, sender, history, onSyncTimeout })
     yield* this.#controller.start(resources)
   }
 
   *#acquire(name: string): Task<void> {
     const { namespace, name: pod } = this.#context.pod
-    const acquired = new Future<Cause>()
+    const acquired = new Future<EventCause>()
     const title = 'Error retrieving lease lock'
     this.#election = new LeaderElection(this.#env, this.#client, {
       namespace,
@@ -150,7 +150,7 @@ export class Manager implements Process {
     this.#log.info(`Successfully acquired lease\t${namespace}/${name}`)
   }
 
-  *#call({ name, args, chargeScan }: Call): Task<unknown> {
+  *#call({ name, args, chargeScan }: K8sCall): Task<unknown> {
     const method = name.slice(0, methodNameLengthMax)
     const record = this.#history.addCall(method)
     try {

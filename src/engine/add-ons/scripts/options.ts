@@ -1,7 +1,7 @@
 // Reads the container's arguments, and the exports of its module.
-import { type Fields, fieldsOf } from './values'
+import { type ScriptFields, fieldsOf } from './values'
 
-export interface Options {
+export interface ScriptOptions {
   readonly path: string
   /** The file's name without its extension, as a DNS label. */
   readonly name: string
@@ -17,7 +17,7 @@ const usage =
   'Usage: /controller MODULE.js [--leader-elect] [--leader-election-id=NAME] [--health-probe-bind-address=:PORT]'
 const watchedResourcesMax = 50
 
-export function parseOptions(args: readonly string[], workingDir = '/'): Options {
+export function parseOptions(args: readonly string[], workingDir = '/'): ScriptOptions {
   const [file = '', extra] = args.filter((arg) => !arg.startsWith('-'))
   const stem = file.slice(file.lastIndexOf('/') + 1).replace(/\.m?js$/i, '')
   const name =
@@ -44,7 +44,7 @@ export function parseOptions(args: readonly string[], workingDir = '/'): Options
 }
 
 /** Returns the names of `for` and `owns`, or what is wrong with the module's exports. */
-export function watchedResources({ watches, canReconcile }: Fields): readonly string[] | string {
+export function watchedResources({ watches, canReconcile }: ScriptFields): readonly string[] | string {
   if (!canReconcile) {
     return 'The module must export a function: export async function reconcile({ namespace, name }, k8s) { … }'
   }

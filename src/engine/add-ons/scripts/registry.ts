@@ -7,14 +7,14 @@ const endedScriptsMax = 10
 const usagesMax = 1_000
 
 /** What a pod's scripts have used. It outlasts a container, so that a crash loop can't reset it. */
-export interface PodUsage {
+export interface ScriptUsage {
   createdObjects: number
 }
 
 /** The user's controllers in one cluster. Unlike the rest of this folder, it is always loaded. */
 export class ScriptRegistry {
   readonly #reporters = new Map<ProcessHandle, () => ScriptReport>()
-  readonly #usages = new Map<string, PodUsage>()
+  readonly #usages = new Map<string, ScriptUsage>()
   #ended: readonly ScriptReport[] = []
 
   /** Returns whether the script may run. */
@@ -29,7 +29,7 @@ export class ScriptRegistry {
     return this.#reporters.set(process, report).size <= runningScriptsMax
   }
 
-  usageOf(podUid: string): PodUsage {
+  usageOf(podUid: string): ScriptUsage {
     const usage = this.#usages.get(podUid) ?? { createdObjects: 0 }
     const [oldest = ''] = this.#usages.set(podUid, usage).keys()
     if (this.#usages.size > usagesMax) this.#usages.delete(oldest)

@@ -1,6 +1,6 @@
 import { scriptDigest } from '../../lab/inspections/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
-import type { Cause } from '../../sim/causes'
+import type { EventCause } from '../../sim/causes'
 import type { ProcessEnv, Timer } from '../../sim/process'
 import { Channel, Future, type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
@@ -8,9 +8,9 @@ import { toByteArray } from '../../std/bytes'
 import { decodeText } from '../../std/decode-text'
 import { parseJson } from '../../std/json'
 import { budgetSeconds, describeFault } from './faults'
-import type { Log } from './log'
+import type { ScriptLog } from './log'
 import { Sandbox, type Turn } from './sandbox/sandbox'
-import { CallError, type Fields, fieldsOf, stringOf } from './values'
+import { CallError, type ScriptFields, fieldsOf, stringOf } from './values'
 
 /** The simulated CPU is several times slower than a host, so a busy script can't stall the clock. */
 const fuelPerMicro = 10
@@ -22,7 +22,7 @@ const pendingMax = 10_000
 export const mainPid = 1
 
 /** A call of a method of `k8s`. */
-export interface Call {
+export interface K8sCall {
   readonly name: string
   readonly args: readonly unknown[]
   /** Counts a search of a cache as the script's work. Throws a `CallError` beyond its budget. */
@@ -30,18 +30,18 @@ export interface Call {
 }
 
 export interface ScriptHost {
-  readonly log: Log
+  readonly log: ScriptLog
   /** Runs a method of `k8s`. It may throw a `CallError`. */
-  call(call: Call): Task<unknown>
+  call(call: K8sCall): Task<unknown>
 }
 
 /** What the script returned, or the text and stack of what it threw. */
-export type Completion = { readonly value: Fields } | { readonly error: string }
+export type CallOutcome = { readonly value: ScriptFields } | { readonly error: string }
 
 interface Command {
   /** The subject of an error message: `The reconcile of default/blog`. */
   readonly title: string
-  readonly completion: Future<Completion>
+  readonly completion: Future<CallOutcome>
   fuel: number
 }
 
@@ -49,12 +49,12 @@ interface Command {
  * The event loop of a user's module. It sends `guest.js` one message at a time, lets the CPU time for
  * it pass, and then carries out what the script asked for. After a fault, it ends the container.
  */
-export class Script {
+export class ScriptLoop {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #host: ScriptHost
   readonly #sandbox: Sandbox
-  readonly #inbox = new Channel<{ readonly message: object; readonly cause: Cause }>()
+  readonly #inbox = new Channel<{ readonly message: object; readonly cause: EventCause }>()
   readonly #timers = new Map<unknown, Timer>()
   #pendingCalls = 0
   #chargedBytes = 0
@@ -87,7 +87,7 @@ export class Script {
   }
 
   /** Runs a command of `guest.js`. Wait for it before the next. */
-  run(type: 'load' | 'reconcile', value: unknown, title: string): Future<Completion> {
+  run(type: 'load' | 'reconcile', value: unknown, title: string): Future<CallOutcome> {
     this.#command = { title, completion: new Future(), fuel: budgetFuel }
     this.#post({ type, value })
     return this.#command.completion
@@ -140,7 +140,7 @@ export class Script {
     if (this.#owedFuel > budgetFuel) throw new CallError('too many objects were listed at once')
   }
 
-  #handle({ type, id, text, value }: Fields): void {
+  #handle({ type, id, text, value }: ScriptFields): void {
     if (type === 'call') this.#env.spawn(this.#call(id, stringOf(text), value))
     else if (type === 'uncaught') this.#host.log.error('Uncaught exception', stringOf(text))
     else if (type === 'setTimer' || type === 'clearTimer') {
@@ -176,7 +176,7 @@ export class Script {
     this.#pendingCalls--
   }
 
-  #endWithFault({ fault = 'abort', stack }: Turn, sent: readonly Fields[]): void {
+  #endWithFault({ fault = 'abort', stack }: Turn, sent: readonly ScriptFields[]): void {
     // An interrupt unwinds the stack, and then surfaces as an exception.
     const thrown = sent.findLast(({ type }) => type === 'threw' || type === 'uncaught')
     this.#logFatal(describeFault(fault, `${stringOf(thrown?.text)}\n${stack}`, this.#readModule))
@@ -190,7 +190,7 @@ export class Script {
 }
 
 /** A message that is too long or too deep keeps its type and id, with the reason as its content. */
-function parseMessage(text: string): Fields {
+function parseMessage(text: string): ScriptFields {
   const parsed = parseJson(text)
   if (parsed.ok) return fieldsOf(parsed.value)
   const [, type, id] = /^\{"type":"(\w+)"(?:,"id":(\d+))?/.exec(text) ?? []

@@ -3,7 +3,7 @@
 import type { ApiError } from '../../client/request'
 import { isPlainObject } from '../../std/plain-object'
 
-export type Fields = { readonly [name: string]: unknown }
+export type ScriptFields = { readonly [name: string]: unknown }
 
 /** A failed call of `k8s`, which the script receives as an exception. */
 export class CallError {
@@ -20,13 +20,13 @@ export class CallError {
   }
 }
 
-export const fieldsOf = (value: unknown): Fields => (isPlainObject(value) ? value : {})
+export const fieldsOf = (value: unknown): ScriptFields => (isPlainObject(value) ? value : {})
 
 export const stringOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 const butGot = (value: unknown) => (value ? `, not ${JSON.stringify(value).slice(0, 60)}` : '')
 
-export function requireFields(value: unknown, what: string): Fields {
+export function requireFields(value: unknown, what: string): ScriptFields {
   if (isPlainObject(value)) return value
   throw new CallError(`${what} must be an object${butGot(value)}`)
 }
@@ -49,7 +49,7 @@ export function requireName(value: unknown, what: string): string {
 }
 
 /** Options can be left out, but an unknown one is an error. */
-export function optionsOf(value: unknown, ...names: readonly string[]): Fields {
+export function optionsOf(value: unknown, ...names: readonly string[]): ScriptFields {
   const form = `{ ${names.join(', ')} }`
   const options = requireFields(value ?? {}, `the options ${form}`)
   const unknown = Object.keys(options).find((name) => !names.includes(name))

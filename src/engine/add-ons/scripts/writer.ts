@@ -5,8 +5,8 @@ import { parseWarningHeader, resultOf } from '../../client/result'
 import type { Clock } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { Log } from './log'
-import type { PodUsage } from './registry'
+import type { ScriptLog } from './log'
+import type { ScriptUsage } from './registry'
 import { CallError } from './values'
 
 /** The limits of kube-controller-manager's clients. */
@@ -20,15 +20,15 @@ const createdObjectsMax = 2_000
 const created = 201
 
 /** Sends a script's writes, within limits that keep a hot loop harmless. */
-export class Writer {
+export class ScriptWriter {
   readonly #clock: Clock
   readonly #client: ApiClient
-  readonly #log: Log
+  readonly #log: ScriptLog
   readonly #bucket: TokenBucket
-  readonly #usage: PodUsage
+  readonly #usage: ScriptUsage
   #nextNoticeAt: Micros = 0
 
-  constructor(clock: Clock, client: ApiClient, { log, usage }: { log: Log; usage: PodUsage }) {
+  constructor(clock: Clock, client: ApiClient, { log, usage }: { log: ScriptLog; usage: ScriptUsage }) {
     this.#clock = clock
     this.#client = client
     this.#log = log

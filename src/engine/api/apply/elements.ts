@@ -8,7 +8,7 @@ export type Plain = { readonly [key: string]: unknown }
  * A child of a value that a manager can own separately: a struct field, a map entry or a list item.
  * Its key is structured-merge-diff's `PathElement`.
  */
-export interface Element {
+export interface ListElement {
   readonly type: TypeNode
   readonly field: FieldNode | undefined
   readonly value: unknown
@@ -19,7 +19,7 @@ export interface Element {
   readonly isItem: boolean
 }
 
-export type Elements = ReadonlyMap<string, Element>
+export type Elements = ReadonlyMap<string, ListElement>
 
 /**
  * The children of a value by their field set keys, in the value's order. Undefined for values that
@@ -34,7 +34,7 @@ export function elementsOf(
   if ((type.kind !== 'struct' && type.kind !== 'map') || field?.isAtomic) return undefined
   // A custom resource's value can have any type where its schema preserves unknown fields.
   if (Array.isArray(value) || typeof (value ?? {}) !== 'object') return undefined
-  const elements = new Map<string, Element>()
+  const elements = new Map<string, ListElement>()
   for (const [name, part] of Object.entries((value ?? {}) as Plain)) {
     if (part === undefined) continue
     const declared = type.kind === 'struct' ? type.fields.get(name) : undefined
@@ -50,7 +50,7 @@ export function elementsOf(
 function itemsOf(type: TypeNode, field: FieldNode, value: unknown): Elements | undefined {
   const { listType, listMapKeys = [] } = field
   if ((listType !== 'map' && listType !== 'set') || !Array.isArray(value ?? [])) return undefined
-  const elements = new Map<string, Element>()
+  const elements = new Map<string, ListElement>()
   for (const item of (value ?? []) as readonly unknown[]) {
     const key =
       listType === 'set' ? `v:${goJson(item)}` : `k:${formatItemKey(type, listMapKeys, item)}`

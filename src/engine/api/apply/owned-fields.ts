@@ -1,9 +1,9 @@
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { FieldNode, TypeNode } from '../schema/schema'
-import { type Element, elementsOf } from './elements'
+import { type ListElement, elementsOf } from './elements'
 import { emptySet, type FieldSet, isEmpty, SELF } from './field-set'
 
-type Part = Pick<Element, 'type' | 'field' | 'value'>
+type Part = Pick<ListElement, 'type' | 'field' | 'value'>
 
 /**
  * The fields that an applied configuration sets: structured-merge-diff's `TypedValue.ToFieldSet`.
@@ -81,7 +81,7 @@ function compare(
 }
 
 /** The field set of an added or removed element: the element itself and everything inside it. */
-function subtreeFields(element: Element): FieldSet {
+function subtreeFields(element: ListElement): FieldSet {
   const node = collectFields(element, true) ?? emptySet
   return isEmpty(node) ? emptySet : { [SELF]: emptySet, ...node }
 }

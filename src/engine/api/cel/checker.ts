@@ -3,7 +3,7 @@ import type { Overload } from './library/overload'
 import { mostGeneral, Substitutions } from './substitutions'
 import {
   ACCUMULATOR,
-  type Element,
+  type CelElement,
   type Expr,
   type ExprOf,
   Issue,
@@ -193,7 +193,7 @@ export class Checker {
     return this.#substitutions.resolve(instantiate(overload.result))
   }
 
-  #element({ value, isOptional }: Element): CelType {
+  #element({ value, isOptional }: CelElement): CelType {
     const type = this.check(value)
     if (!isOptional || isDynOrError(type)) return type
     const message = `expected type '${formatType(optionalOf(type))}' but found '${formatType(type)}'`

@@ -1,5 +1,5 @@
 // Equality and ordering of CEL values.
-import type { Meter } from './meter'
+import type { CostMeter } from './meter'
 import { Boxed, fail, isList, MapValue, Optional, type Value } from './values'
 
 /**
@@ -17,7 +17,7 @@ export function numberIn(value: Value): bigint | number | undefined {
 }
 
 /** CEL's `==`. Numbers of different types are equal if their values are. */
-export function equals(a: Value, b: Value, meter: Meter): boolean {
+export function equals(a: Value, b: Value, meter: CostMeter): boolean {
   meter.chargeSteps(typeof a === 'string' && typeof b === 'string' ? 1 + (b.length >> 6) : 1)
   if (typeof a === 'string' || a === null || typeof a === 'boolean') return a === b
   const [x, y] = [numberIn(a), numberIn(b)]
@@ -30,22 +30,22 @@ export function equals(a: Value, b: Value, meter: Meter): boolean {
   return a instanceof Boxed && b instanceof Boxed && a.type === b.type && a.identity === b.identity
 }
 
-function optionalsEqual(a: Value | undefined, b: Value | undefined, meter: Meter): boolean {
+function optionalsEqual(a: Value | undefined, b: Value | undefined, meter: CostMeter): boolean {
   return a === undefined || b === undefined ? a === b : equals(a, b, meter)
 }
 
-function mapsEqual(a: MapValue, b: MapValue, meter: Meter): boolean {
+function mapsEqual(a: MapValue, b: MapValue, meter: CostMeter): boolean {
   if (a.type !== b.type || a.keys().length !== b.keys().length) return false
   meter.chargeSteps(4 * a.keys().length)
   return a.keys().every((key) => optionalsEqual(a.entry(key), b.entry(key), meter))
 }
 
-function listsEqual(a: readonly Value[], b: readonly Value[], meter: Meter): boolean {
+function listsEqual(a: readonly Value[], b: readonly Value[], meter: CostMeter): boolean {
   if (a.every((item, i) => equals(item, b[i]!, meter))) return true
   return unorderedLists.has(a) && b.every((item) => includes(a, item, meter))
 }
 
-export const includes = (list: readonly Value[], value: Value, meter: Meter): boolean =>
+export const includes = (list: readonly Value[], value: Value, meter: CostMeter): boolean =>
   list.some((item) => equals(value, item, meter))
 
 /** Returns a negative number, zero or a positive number. Fails for values that have no order. */

@@ -3,7 +3,7 @@
 // they decide which CRDs are accepted.
 import type { Checker, ResolvedCall } from './checker'
 import { CREATION_COSTS } from './interpreter'
-import { type Operand, UNKNOWN_SIZE } from './library/overload'
+import { type CelOperand, UNKNOWN_SIZE } from './library/overload'
 import { ACCUMULATOR, type Expr, type ExprOf } from './syntax/ast'
 import { type CelType, unwrapOptional } from './types'
 import { sizeOf } from './values'
@@ -130,7 +130,7 @@ class Estimator {
         if (unwrapOptional(this.#checker.typeOf(operands[0]!))) return { cost: cost + 1 }
         return { cost: cost + 1, size: a.entries?.[1], path: [...(a.path ?? []), '@items'] }
     }
-    const args = operands.map((expr, i) => this.#operand(expr, estimates[i]!)) as [Operand, Operand]
+    const args = operands.map((expr, i) => this.#operand(expr, estimates[i]!)) as [CelOperand, CelOperand]
     const sizes = args.map(({ size }) => size) as [number, number]
     const costs = overloads.map((one) => one.estimate?.(...args) ?? one.cost?.(...sizes) ?? 1)
     const results = overloads.flatMap((one) => one.resultSize?.(...args) ?? [])
@@ -141,7 +141,7 @@ class Estimator {
     }
   }
 
-  #operand(expr: Expr, { size, path }: Estimate): Operand {
+  #operand(expr: Expr, { size, path }: Estimate): CelOperand {
     return {
       type: this.#checker.typeOf(expr),
       size: size ?? UNKNOWN_SIZE,

@@ -3,7 +3,7 @@ import type { Device, DeviceAttribute, DeviceSelector } from '../generated/resou
 import { type FieldError, invalid, type Path, required } from '../machinery/field'
 import { quantityOf } from './library/quantity'
 import { semverOf } from './library/semver'
-import { compile, type Program } from './program'
+import { compile, type CelProgram } from './program'
 import { BOOL, DYN, formatType, mapOf, STRING, simpleType, structOf } from './types'
 import { MapLiteral, typeNameOf, type Value } from './values'
 
@@ -15,9 +15,9 @@ const deviceType = structOf('kubernetes.DRADevice', {
 })
 
 /** The program of each selector that is still in use, which would be compiled once per device. */
-const programCache = new WeakMap<DeviceSelector, Program | string>()
+const programCache = new WeakMap<DeviceSelector, CelProgram | string>()
 
-function compileSelector({ cel }: DeviceSelector): Program | string {
+function compileSelector({ cel }: DeviceSelector): CelProgram | string {
   const variables = (name: string) => (name === 'device' ? deviceType : undefined)
   const program = compile(cel?.expression ?? '', variables)
   if (typeof program === 'string' || ['bool', 'dyn'].includes(program.type.name)) return program

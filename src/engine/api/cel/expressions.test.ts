@@ -4,7 +4,7 @@ import { testAttributes, testContext } from '../../../testing/fixtures/admission
 import type { KubeObject } from '../object'
 import { CONFIGMAPS } from '../resources'
 import { compilerOf } from './admission/environment'
-import { Evaluator } from './admission/evaluator'
+import { PolicyEvaluator } from './admission/evaluator'
 import { COST_LIMIT_MESSAGE } from './meter'
 
 const metadata = { name: 'demo', namespace: 'default' }
@@ -22,7 +22,7 @@ function evaluate(expression: string, data: object = { a: '1' }): string {
   const spec = { variables: [{ name: 'v', expression }] }
   const { program } = compilerOf(spec).variables.get('v')!
   if (typeof program === 'string') return program.replace(/\n \| .*/g, '').replaceAll('\n', ' ')
-  const evaluator = new Evaluator(spec, { requested: request, versioned: request }, context)
+  const evaluator = new PolicyEvaluator(spec, { requested: request, versioned: request }, context)
   const { value, error } = evaluator.evaluate("'%s'.format([[variables.v]])", 'message')
   return error?.replace(/^.*? fails to evaluate: /, 'error: ') ?? String(value).slice(1, -1)
 }

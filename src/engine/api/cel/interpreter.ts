@@ -3,8 +3,8 @@
 import type { Checker, ResolvedCall } from './checker'
 import { numberIn } from './comparison'
 import { acceptsArguments } from './library/overload'
-import type { Meter } from './meter'
-import { ACCUMULATOR, type Element, type Expr, type ExprOf } from './syntax/ast'
+import type { CostMeter } from './meter'
+import { ACCUMULATOR, type CelElement, type Expr, type ExprOf } from './syntax/ast'
 import {
   Boxed,
   ErrorValue,
@@ -24,18 +24,18 @@ export type Activation = (name: string) => Value | undefined
 
 export interface Frame {
   readonly activation: Activation
-  readonly meter: Meter
+  readonly meter: CostMeter
   /** The variables of the enclosing macros, outermost first. An accumulator may hold an error. */
   readonly locals: (Value | ErrorValue)[]
 }
 
-export type Evaluator = (frame: Frame) => Value
+export type CelEvaluator = (frame: Frame) => Value
 
 /** cel-go's base costs of creating a list, a map and a struct. */
 export const CREATION_COSTS = { list: 10, map: 30, struct: 40 } as const
 
 /** Plans the evaluation of an expression that `checker` has accepted. */
-export function plan(expr: Expr, checker: Checker): Evaluator {
+export function plan(expr: Expr, checker: Checker): CelEvaluator {
   return new Planner(checker).plan(expr)
 }
 
@@ -48,7 +48,7 @@ class Planner {
     this.#checker = checker
   }
 
-  plan(expr: Expr): Evaluator {
+  plan(expr: Expr): CelEvaluator {
     const global = this.#checker.globals.get(expr)
     if (global !== undefined) return this.#global(expr, global)
     switch (expr.is) {
@@ -82,14 +82,14 @@ class Planner {
     }
   }
 
-  #planWithLocals(names: readonly string[], exprs: readonly Expr[]): Evaluator[] {
+  #planWithLocals(names: readonly string[], exprs: readonly Expr[]): CelEvaluator[] {
     this.#locals.push(...names)
     const evaluators = exprs.map((expr) => this.plan(expr))
     this.#locals.length -= names.length
     return evaluators
   }
 
-  #global(expr: Expr, name: string): Evaluator {
+  #global(expr: Expr, name: string): CelEvaluator {
     if (this.#checker.typeOf(expr).name === 'type') return () => new Boxed('type', name)
     return ({ activation, meter }) => {
       meter.charge(1)
@@ -98,9 +98,9 @@ class Planner {
     }
   }
 
-  #call(call: ResolvedCall): Evaluator {
+  #call(call: ResolvedCall): CelEvaluator {
     const operands = call.operands.map((operand) => this.plan(operand))
-    const [a, b, c] = operands as [Evaluator, Evaluator, Evaluator]
+    const [a, b, c] = operands as [CelEvaluator, CelEvaluator, CelEvaluator]
     switch (call.name) {
       case '_&&_':
       case '_||_':
@@ -142,7 +142,7 @@ class Planner {
   }
 
   /** Plans a list, map or struct element. The result is undefined for an empty optional one. */
-  #element({ value, isOptional }: Element): (frame: Frame) => Value | undefined {
+  #element({ value, isOptional }: CelElement): (frame: Frame) => Value | undefined {
     const evaluate = this.plan(value)
     if (!isOptional) return evaluate
     return (frame) => {
@@ -151,7 +151,7 @@ class Planner {
     }
   }
 
-  #list(items: readonly Element[]): Evaluator {
+  #list(items: readonly CelElement[]): CelEvaluator {
     const elements = items.map((item) => this.#element(item))
     // cel-go builds a list of constants once, so it has no cost.
     const cost = items.every(({ value }) => value.is === 'literal') ? 0 : CREATION_COSTS.list
@@ -162,7 +162,7 @@ class Planner {
     }
   }
 
-  #map(entries: readonly (readonly [Evaluator, Element])[], structName?: string): Evaluator {
+  #map(entries: readonly (readonly [CelEvaluator, CelElement])[], structName?: string): CelEvaluator {
     const planned = entries.map(([key, element]) => [key, this.#element(element)] as const)
     const isConstant = entries.every(([, { value }]) => value.is === 'literal')
     const cost = structName ? CREATION_COSTS.struct : isConstant ? 0 : CREATION_COSTS.map
@@ -178,13 +178,13 @@ class Planner {
     }
   }
 
-  #comprehension(expr: ExprOf<'comprehension'>): Evaluator {
+  #comprehension(expr: ExprOf<'comprehension'>): CelEvaluator {
     const slot = this.#locals.length
     const [range, initial] = [this.plan(expr.range), this.plan(expr.initial)]
     const [condition, step, result] = this.#planWithLocals(
       [ACCUMULATOR, ...expr.variables],
       [expr.condition, expr.step, expr.result],
-    ) as [Evaluator, Evaluator, Evaluator]
+    ) as [CelEvaluator, CelEvaluator, CelEvaluator]
     const hasTwoVariables = expr.variables.length === 2
     return (frame) => {
       const { locals } = frame
@@ -207,7 +207,7 @@ class Planner {
 /** The work of throwing and catching an `ErrorValue`, in the meter's steps. */
 const errorSteps = 100
 
-function attempt(evaluate: Evaluator, frame: Frame): Value | ErrorValue {
+function attempt(evaluate: CelEvaluator, frame: Frame): Value | ErrorValue {
   try {
     return evaluate(frame)
   } catch (error) {
@@ -217,7 +217,7 @@ function attempt(evaluate: Evaluator, frame: Frame): Value | ErrorValue {
   }
 }
 
-function readLocal(slot: number): Evaluator {
+function readLocal(slot: number): CelEvaluator {
   return ({ locals, meter }) => {
     meter.charge(1)
     const value = locals[slot] as Value | ErrorValue
@@ -227,7 +227,7 @@ function readLocal(slot: number): Evaluator {
 }
 
 /** Plans `&&` or `||`. If either operand is `decisive`, an error in the other is ignored. */
-function planLogical(left: Evaluator, right: Evaluator, decisive: boolean): Evaluator {
+function planLogical(left: CelEvaluator, right: CelEvaluator, decisive: boolean): CelEvaluator {
   return (frame) => {
     frame.meter.chargeSteps(1)
     const a = attempt(left, frame)
@@ -240,7 +240,7 @@ function planLogical(left: Evaluator, right: Evaluator, decisive: boolean): Eval
   }
 }
 
-function planSelect({ field, mode }: ExprOf<'select'>, operand: Evaluator): Evaluator {
+function planSelect({ field, mode }: ExprOf<'select'>, operand: CelEvaluator): CelEvaluator {
   return (frame) => {
     const value = operand(frame)
     frame.meter.charge(1)
@@ -267,7 +267,7 @@ function lookUp(container: Value, key: Value, isOptional: boolean): Value {
 /** The functions that cel-go dispatches on the first operand. Their errors name no types. */
 const TRAIT_FUNCTION = /^(_.*_|[!-]_|@in|matches|contains|startsWith|endsWith)$/
 
-function dispatch({ name, overloads }: ResolvedCall, args: Value[], meter: Meter): Value {
+function dispatch({ name, overloads }: ResolvedCall, args: Value[], meter: CostMeter): Value {
   const overload = overloads.find((candidate) => acceptsArguments(candidate, args))
   if (!overload) {
     if (name === 'size') return fail('no such overload: size')

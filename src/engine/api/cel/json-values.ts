@@ -12,8 +12,8 @@ import {
   parseDuration,
   parseTimestamp,
 } from './library/time'
-import type { Meter } from './meter'
-import { type Schema, unescapeField, valuesOf, withObjectMeta } from './schema-types'
+import type { CostMeter } from './meter'
+import { type CelSchema, unescapeField, valuesOf, withObjectMeta } from './schema-types'
 import { Boxed, boxBytes, fail, isList, MapValue, typeNameOf, type Value } from './values'
 
 type JsonObject = { readonly [key: string]: unknown }
@@ -21,7 +21,7 @@ type JsonObject = { readonly [key: string]: unknown }
 /**
  * Converts JSON. Without a schema, whole numbers become ints. Throws an `ErrorValue` for bad data.
  */
-export function fromJson(json: unknown, schema?: Schema): Value {
+export function fromJson(json: unknown, schema?: CelSchema): Value {
   if (json === null || json === undefined) return null
   if (typeof json === 'number') {
     return Number.isInteger(json) && schema?.type !== 'number' ? BigInt(json) : json
@@ -77,11 +77,11 @@ function formatted(text: string, format: string): Value {
 /** A JSON object. If its schema lists properties, expressions can read only those. */
 class JsonMap extends MapValue {
   readonly #json: JsonObject
-  readonly #schema: Schema | undefined
+  readonly #schema: CelSchema | undefined
   readonly #values = new Map<string, Value>()
   #keys: readonly string[] | undefined
 
-  constructor(json: JsonObject, schema: Schema | undefined) {
+  constructor(json: JsonObject, schema: CelSchema | undefined) {
     super()
     this.#json = json
     this.#schema = schema?.['x-kubernetes-embedded-resource'] ? withObjectMeta(schema) : schema
@@ -110,7 +110,7 @@ class JsonMap extends MapValue {
 }
 
 /** Converts a value to JSON. Throws an `ErrorValue` if it has no JSON form. */
-export function toJson(value: Value, meter: Meter): unknown {
+export function toJson(value: Value, meter: CostMeter): unknown {
   meter.charge(1)
   if (typeof value === 'string') meter.charge(value.length / 4)
   if (typeof value === 'bigint') return Number(value)

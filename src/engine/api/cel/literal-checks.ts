@@ -3,8 +3,8 @@ import { compileGoRegexp } from '../../std/regex/go-regexp'
 import type { Checker } from './checker'
 import { plan } from './interpreter'
 import { formatString, verbsOf } from './library/format-string'
-import { Meter } from './meter'
-import { type Element, type Expr, type ExprOf, Issue } from './syntax/ast'
+import { CostMeter } from './meter'
+import { type CelElement, type Expr, type ExprOf, Issue } from './syntax/ast'
 import { formatType, isSameType, unwrapOptional } from './types'
 import { ErrorValue } from './values'
 
@@ -50,7 +50,7 @@ function hasInvalidLiteral(call: ExprOf<'call'>, checker: Checker): boolean {
 /** Evaluates a call without variables. Undefined if it succeeds. */
 function errorOf(call: Expr, checker: Checker): string | undefined {
   try {
-    plan(call, checker)({ activation: () => undefined, meter: new Meter(), locals: [] })
+    plan(call, checker)({ activation: () => undefined, meter: new CostMeter(), locals: [] })
     return undefined
   } catch (error) {
     if (error instanceof ErrorValue) return error.message
@@ -92,7 +92,7 @@ function formatIssues({ target, args: [list], at }: ExprOf<'call'>): readonly Is
   }
   for (const [i, { value }] of list.items.entries()) {
     try {
-      if (value.is === 'literal') formatString(`%${verbs[i]}`, [value.value], new Meter())
+      if (value.is === 'literal') formatString(`%${verbs[i]}`, [value.value], new CostMeter())
     } catch (error) {
       if (error instanceof ErrorValue) return [new Issue(error.message, value.at)]
       throw error
@@ -101,7 +101,7 @@ function formatIssues({ target, args: [list], at }: ExprOf<'call'>): readonly Is
   return []
 }
 
-function mixedTypes(elements: readonly Element[], checker: Checker): readonly Issue[] {
+function mixedTypes(elements: readonly CelElement[], checker: Checker): readonly Issue[] {
   const types = elements.map(({ value, isOptional }) => {
     const type = checker.typeOf(value)
     return (isOptional && unwrapOptional(type)) || type

@@ -17,7 +17,7 @@ export const OUT_OF_BUDGET_MESSAGE =
 export class CostLimitExceeded extends Error {}
 
 /** Counts the cost of one evaluation: cel-go's `CostTracker`. */
-export class Meter {
+export class CostMeter {
   #cost = 0
   #patterns: Set<string> | undefined
 

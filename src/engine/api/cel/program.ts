@@ -5,16 +5,16 @@ import { estimateCost } from './cost-estimate'
 import { type Activation, plan } from './interpreter'
 import { overloadsOf, typeNamed } from './library/library'
 import { checkLiterals, constantError } from './literal-checks'
-import { CostLimitExceeded, Meter } from './meter'
+import { CostLimitExceeded, CostMeter } from './meter'
 import { formatIssues, Issue } from './syntax/ast'
 import { parse } from './syntax/parser'
 import type { CelType } from './types'
 import { ErrorValue, type Value } from './values'
 
 /** Returns the type of a variable. Undefined if there is no such variable. */
-export type Variables = (name: string) => CelType | undefined
+export type VariableTypes = (name: string) => CelType | undefined
 
-export interface Program {
+export interface CelProgram {
   readonly type: CelType
   /** The names of the variables that the expression reads. */
   readonly variables: ReadonlySet<string>
@@ -29,7 +29,7 @@ export type Evaluation = { readonly cost: number } & (
 )
 
 /** Compiles an expression. Returns the API server's error text if it is invalid. */
-export function compile(source: string, variables: Variables): Program | string {
+export function compile(source: string, variables: VariableTypes): CelProgram | string {
   try {
     return compileOrThrow(source, {
       identifier: (name) => variables(name) ?? typeNamed(name),
@@ -43,7 +43,7 @@ export function compile(source: string, variables: Variables): Program | string 
   }
 }
 
-function compileOrThrow(source: string, declarations: Declarations): Program | string {
+function compileOrThrow(source: string, declarations: Declarations): CelProgram | string {
   // Only the environment of device selectors has `cel.bind`.
   const expr = parse(source, declarations.identifier('device') !== undefined)
   const checker = new Checker(declarations)
@@ -60,7 +60,7 @@ function compileOrThrow(source: string, declarations: Declarations): Program | s
     variables: new Set(checker.globals.values()),
     estimateCost: (self) => estimateCost(expr, checker, self),
     evaluate(activation) {
-      const meter = new Meter()
+      const meter = new CostMeter()
       try {
         return { value: evaluator({ activation, meter, locals: [] }), cost: meter.cost }
       } catch (error) {

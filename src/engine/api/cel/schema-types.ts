@@ -6,7 +6,7 @@ import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { RESERVED_WORDS } from './syntax/parser'
 import { type CelType, listOf, mapOf, STRING, simpleType } from './types'
 
-export type Schema = JSONSchemaProps
+export type CelSchema = JSONSchemaProps
 
 export interface SchemaType extends CelType {
   /** The length of the shortest JSON that the schema allows. */
@@ -14,7 +14,7 @@ export interface SchemaType extends CelType {
 }
 
 /** The schema of a map's values. Undefined if the schema isn't a map. */
-export const valuesOf = (schema: Schema): Schema | undefined =>
+export const valuesOf = (schema: CelSchema): CelSchema | undefined =>
   schemaOf(schema.additionalProperties)
 
 const ESCAPES = new Map(
@@ -39,7 +39,7 @@ export function escapeField(name: string): string {
 }
 
 /** Adds the fields that rules can read in every resource, whether its schema lists them or not. */
-export function withObjectMeta(schema: Schema): Schema {
+export function withObjectMeta(schema: CelSchema): CelSchema {
   const text = { type: 'string' }
   const { kind, apiVersion, metadata } = schema.properties ?? {}
   const given = [kind, apiVersion, metadata?.properties?.name, metadata?.properties?.generateName]
@@ -61,7 +61,7 @@ const scalar = (name: string, minJsonLength: number, maxSize = 0): SchemaType =>
 })
 
 /** Converts a schema. `name` names an object type. Undefined if CEL can't read such values. */
-export function schemaType(schema: Schema, name: string): SchemaType | undefined {
+export function schemaType(schema: CelSchema, name: string): SchemaType | undefined {
   const { maxLength } = schema
   if (schema['x-kubernetes-int-or-string']) {
     return scalar('dyn', 1, maxLength === undefined ? stringLengthMax : 4 * maxLength)
@@ -88,10 +88,10 @@ export function schemaType(schema: Schema, name: string): SchemaType | undefined
   }
 }
 
-const childType = (schema: Schema | undefined, name: string): SchemaType | undefined =>
+const childType = (schema: CelSchema | undefined, name: string): SchemaType | undefined =>
   schema && schemaType(schema, name)
 
-function stringType({ format, maxLength, enum: values }: Schema): SchemaType {
+function stringType({ format, maxLength, enum: values }: CelSchema): SchemaType {
   if (format === 'byte') return scalar('bytes', 2, maxLength ?? stringLengthMax)
   if (format === 'duration') return scalar('duration', 3, 32)
   if (format === 'date') return scalar('timestamp', 12, 12)
@@ -106,7 +106,7 @@ function stringType({ format, maxLength, enum: values }: Schema): SchemaType {
   )
 }
 
-function mapType(schema: Schema, name: string): SchemaType | undefined {
+function mapType(schema: CelSchema, name: string): SchemaType | undefined {
   const value = childType(valuesOf(schema), `${name}.@elem`)
   if (!value) return undefined
   const maxSize = schema.maxProperties ?? Math.floor(stringLengthMax / (value.minJsonLength + 6))
@@ -114,7 +114,7 @@ function mapType(schema: Schema, name: string): SchemaType | undefined {
 }
 
 /** Converts an object's schema. A field's type is converted when an expression first selects it. */
-function objectType(given: Schema, name: string): SchemaType {
+function objectType(given: CelSchema, name: string): SchemaType {
   const schema = given['x-kubernetes-embedded-resource'] ? withObjectMeta(given) : given
   const fields = new Map<string, SchemaType | undefined>()
   const typeOf = (property: string): SchemaType | undefined => {

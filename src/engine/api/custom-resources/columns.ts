@@ -6,7 +6,7 @@ import { findByPath } from '../json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../json-path/syntax'
 import { humanDuration, parseTime } from '../machinery/time'
 import type { KubeObject } from '../object'
-import { AGE, type Cell, type Column, NAME, type Printer } from '../tables/column'
+import { AGE, type TableCell, type TableColumn, NAME, type Printer } from '../tables/column'
 
 const ageColumn: CustomResourceColumnDefinition = {
   name: 'Age',
@@ -40,14 +40,14 @@ function unlessInvalid<T>(evaluate: () => T): T | undefined {
   }
 }
 
-function toColumn(column: CustomResourceColumnDefinition): Column {
+function toColumn(column: CustomResourceColumnDefinition): TableColumn {
   const { name, format = '', priority = 0, jsonPath } = column
   const description =
     column.description || `Custom resource definition column (in JSONPath format): ${jsonPath}`
-  return { name, type: column.type as Column['type'], format, description, priority }
+  return { name, type: column.type as TableColumn['type'], format, description, priority }
 }
 
-function cellOf(column: CustomResourceColumnDefinition, object: KubeObject, now: number): Cell {
+function cellOf(column: CustomResourceColumnDefinition, object: KubeObject, now: number): TableCell {
   const template = `{${column.jsonPath}}`
   const value = unlessInvalid(() => findByPath(template, object, { allowsMissing: true }))?.[0]?.[0]
   if (value === undefined || value === null) return null
@@ -59,7 +59,7 @@ function cellOf(column: CustomResourceColumnDefinition, object: KubeObject, now:
     case 'date':
       return typeof value === 'string' ? ageOf(value, now) : null
     default:
-      return typeof value === column.type ? (value as Cell) : null
+      return typeof value === column.type ? (value as TableCell) : null
   }
 }
 

@@ -24,7 +24,7 @@ const errorCost = 20
 
 class CostExceeded {}
 
-export interface Subject {
+export interface ValidatedValue {
   readonly value: unknown
   /** The value before an update. Its errors are ignored where it is unchanged (ratcheting). */
   readonly old?: unknown
@@ -32,7 +32,7 @@ export interface Subject {
   readonly field?: string
 }
 
-export function validateValue(schema: JSONSchemaProps, subject: Subject): FieldError[] {
+export function validateValue(schema: JSONSchemaProps, subject: ValidatedValue): FieldError[] {
   const { value, old, field = '' } = subject
   let errors: readonly FieldError[]
   try {

@@ -4,9 +4,9 @@ import { bytesOf } from '../../std/bytes'
 import { compareText, goValue } from '../../std/go-text'
 import { isPlainObject } from '../../std/plain-object'
 import {
-  type Filter,
+  type PathFilter,
   JsonPathError,
-  type Path,
+  type JsonPathNodes,
   type PathNode,
   parseJsonPath,
   type Slice,
@@ -18,7 +18,7 @@ export interface PathOptions {
   readonly allowsMissing?: boolean
 }
 
-export type Values = readonly unknown[]
+export type PathValues = readonly unknown[]
 
 /** The state of `{range}` and `{end}` during the evaluation of a template. */
 interface RangeState {
@@ -51,7 +51,7 @@ export function findByPath(
   template: string,
   object: unknown,
   options: PathOptions = {},
-): readonly Values[] {
+): readonly PathValues[] {
   const parts = parseJsonPath(template)
   const ranges: RangeState = { open: 0, started: false, ended: false, lastEnd: -1 }
   return findFrom(parts, 0, object, new PathEvaluator(options, ranges))
@@ -62,9 +62,9 @@ function findFrom(
   first: number,
   object: unknown,
   evaluator: PathEvaluator,
-): readonly Values[] {
+): readonly PathValues[] {
   const { ranges } = evaluator
-  const found: Values[] = []
+  const found: PathValues[] = []
   for (let index = first; index < parts.length; index++) {
     const part = parts[index] as TemplatePart
     evaluator.count(typeof part === 'string' ? part.length : 1)
@@ -104,7 +104,7 @@ class PathEvaluator {
     this.ranges = ranges
   }
 
-  evaluate(path: Path, from: Values): Values {
+  evaluate(path: JsonPathNodes, from: PathValues): PathValues {
     let values = from
     for (const node of path) {
       values = this.#step(node, values)
@@ -120,7 +120,7 @@ class PathEvaluator {
     }
   }
 
-  #step(node: PathNode, values: Values): Values {
+  #step(node: PathNode, values: PathValues): PathValues {
     switch (node.type) {
       case 'text':
         return [node.text]
@@ -143,7 +143,7 @@ class PathEvaluator {
     }
   }
 
-  #identifier(word: string, values: Values): Values {
+  #identifier(word: string, values: PathValues): PathValues {
     if (word === 'range') {
       this.ranges.started = true
       return values
@@ -154,7 +154,7 @@ class PathEvaluator {
     return []
   }
 
-  #field(name: string, values: Values): Values {
+  #field(name: string, values: PathValues): PathValues {
     const found = present(values).flatMap((value) =>
       isPlainObject(value) && Object.hasOwn(value, name) ? [value[name]] : [],
     )
@@ -164,7 +164,7 @@ class PathEvaluator {
     return found
   }
 
-  #filter(value: unknown, { left, operator, right }: Filter): Values {
+  #filter(value: unknown, { left, operator, right }: PathFilter): PathValues {
     if (!Array.isArray(value)) {
       throw new JsonPathError(`${goValue(value)} is not array or slice and cannot be filtered`)
     }
@@ -178,7 +178,7 @@ class PathEvaluator {
     })
   }
 
-  #exists(path: Path, item: unknown): boolean {
+  #exists(path: JsonPathNodes, item: unknown): boolean {
     try {
       return this.evaluate(path, [item]).length > 0
     } catch (error) {
@@ -187,20 +187,20 @@ class PathEvaluator {
     }
   }
 
-  #single(path: Path, item: unknown): Values {
+  #single(path: JsonPathNodes, item: unknown): PathValues {
     const found = this.evaluate(path, [item])
     if (found.length > 1) throw new JsonPathError('can only compare one element at a time')
     return found
   }
 }
 
-const present = (values: Values) => values.filter((value) => value !== null && value !== undefined)
+const present = (values: PathValues) => values.filter((value) => value !== null && value !== undefined)
 
 /**
  * Returns the children of a value: a list's items, a map's values in key order or, as in Go, a
  * string's bytes.
  */
-function childrenOf(value: unknown): Values {
+function childrenOf(value: unknown): PathValues {
   if (Array.isArray(value)) return value
   if (typeof value === 'string') return [...bytesOf(value)].map((byte) => byte.charCodeAt(0))
   if (!isPlainObject(value)) return []
@@ -209,7 +209,7 @@ function childrenOf(value: unknown): Values {
     .map((key) => value[key])
 }
 
-function descend(values: Values): Values {
+function descend(values: PathValues): PathValues {
   return present(values).flatMap((value) => {
     if (typeof value === 'string') return value === '' ? [] : [value]
     const parts = childrenOf(value)
@@ -220,7 +220,7 @@ function descend(values: Values): Values {
 function applySlice(
   value: unknown,
   { start: from = 0, end: to, step = 1, isIndex }: Slice,
-): Values {
+): PathValues {
   if (!Array.isArray(value)) throw new JsonPathError(`${typeName(value)} is not array or slice`)
   const { length } = value
   const start = from < 0 ? from + length : from

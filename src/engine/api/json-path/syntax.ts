@@ -6,8 +6,8 @@ export type PathNode =
   | { readonly type: 'literal'; readonly value: number | boolean }
   | { readonly type: 'field'; readonly name: string }
   | { readonly type: 'slice'; readonly slice: Slice }
-  | { readonly type: 'filter'; readonly filter: Filter }
-  | { readonly type: 'union'; readonly paths: readonly Path[] }
+  | { readonly type: 'filter'; readonly filter: PathFilter }
+  | { readonly type: 'union'; readonly paths: readonly JsonPathNodes[] }
   | { readonly type: 'wildcard' }
   | { readonly type: 'recursive' }
   /**
@@ -16,7 +16,7 @@ export type PathNode =
    */
   | { readonly type: 'word'; readonly word: string }
 
-export type Path = readonly PathNode[]
+export type JsonPathNodes = readonly PathNode[]
 
 /** An array index or slice: `[1]`, `[1:3]`, `[-1:]`, `[::2]`. */
 export interface Slice {
@@ -30,15 +30,15 @@ export interface Slice {
   readonly isIndex: boolean
 }
 
-export interface Filter {
-  readonly left: Path
+export interface PathFilter {
+  readonly left: JsonPathNodes
   /** The filter's comparison operator, or `exists` if it has none. */
   readonly operator: string
-  readonly right: Path
+  readonly right: JsonPathNodes
 }
 
 /** One part of a JSONPath template: literal text, or the path between a pair of braces. */
-export type TemplatePart = string | Path
+export type TemplatePart = string | JsonPathNodes
 
 export class JsonPathError extends Error {}
 
@@ -62,7 +62,7 @@ export function parseJsonPath(template: string): readonly TemplatePart[] {
   return parts
 }
 
-const parseAction = (text: string): Path => new ActionParser(`${text}}`, 0).parse()
+const parseAction = (text: string): JsonPathNodes => new ActionParser(`${text}}`, 0).parse()
 
 class ActionParser {
   at: number
@@ -74,7 +74,7 @@ class ActionParser {
     this.at = at
   }
 
-  parse(): Path {
+  parse(): JsonPathNodes {
     while (!this.#consume('}')) {
       if (this.#consume('[?(')) this.#filter()
       else if (this.#consume('..')) this.#recursive()

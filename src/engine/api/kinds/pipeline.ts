@@ -19,11 +19,11 @@ import { rbacGroup } from '../rbac/policy'
 import { PODS } from '../resources'
 import type { DecodeResult, FieldValidation } from '../schema/decode'
 import { type AdmissionAttributes, isCreateOf, withObject } from './admission/attributes'
-import { type Phases, runMutating, runValidating } from './admission/chain'
+import { type PluginPhases, runMutating, runValidating } from './admission/chain'
 import {
   type AdmissionContext,
   groupResource,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type StepResult,
   type Waiting,
@@ -51,7 +51,7 @@ import { warningsFor } from './warnings/registry'
 interface Write {
   /** The request's attributes, without `object`. */
   readonly attributes: AdmissionAttributes
-  readonly phases: Phases
+  readonly phases: PluginPhases
   readonly body: unknown
   /** The time of the request, in RFC 3339 format with whole seconds. */
   readonly now: string
@@ -66,7 +66,7 @@ export interface Create extends Write {
   nameSource(prefix: string): (below: number) => number
 }
 
-export interface Update extends Write {
+export interface UpdateWrite extends Write {
   /** True if the body is the result of patching the stored object and has already been decoded. */
   readonly isDecoded?: boolean | undefined
 }
@@ -127,7 +127,7 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
  * Prepares the body of a PUT, or the result of a patch, for storage. If the update changes nothing,
  * the result holds the stored object itself and the caller skips the write.
  */
-export function* admitUpdate(update: Update, context: AdmissionContext): Waiting<StepResult> {
+export function* admitUpdate(update: UpdateWrite, context: AdmissionContext): Waiting<StepResult> {
   const { attributes, phases } = update
   const { resource, subresource } = attributes
   const old = attributes.oldObject as KubeObject
@@ -204,7 +204,7 @@ function addKindWarnings(
 }
 
 /** Decodes a request body, skipping the subtrees that it shares with `baseline`. */
-function decode(write: Update, baseline: unknown, context: AdmissionContext): StepResult {
+function decode(write: UpdateWrite, baseline: unknown, context: AdmissionContext): StepResult {
   const { attributes, body, fieldValidation } = write
   const parsed: DecodeResult =
     write.isDecoded && isOfKind(body, baseline as KubeObject)
@@ -352,7 +352,7 @@ function rejectInvalid(
   object: KubeObject,
   errors: readonly FieldError[],
   { group, kind }: KindRef,
-): Rejection {
+): AdmissionRejection {
   return reject(
     invalidStatus({ group, kind: object.kind ?? kind }, object.metadata.name ?? '', errors),
   )

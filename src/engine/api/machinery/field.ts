@@ -96,11 +96,11 @@ export interface FieldError {
 export const OMITTED = Symbol('omitted')
 
 /** A field path, as a `Path` or as its string form. */
-export type FieldPath = Path | string
+export type PathLike = Path | string
 
 function fieldError(
   type: FieldErrorType,
-  path: FieldPath,
+  path: PathLike,
   detail: string,
   badValue?: unknown,
 ): FieldError {
@@ -108,12 +108,12 @@ function fieldError(
 }
 
 /** A missing field: `spec.x: Required value`, followed by the detail if there is one. */
-export function required(path: FieldPath, detail = ''): FieldError {
+export function required(path: PathLike, detail = ''): FieldError {
   return fieldError('FieldValueRequired', path, detail)
 }
 
 /** An invalid value: `spec.x: Invalid value: "y": detail`. */
-export function invalid(path: FieldPath, badValue: unknown, detail: string): FieldError {
+export function invalid(path: PathLike, badValue: unknown, detail: string): FieldError {
   return fieldError('FieldValueInvalid', path, detail, badValue)
 }
 
@@ -122,7 +122,7 @@ export function invalid(path: FieldPath, badValue: unknown, detail: string): Fie
  * supported values keep the caller's order.
  */
 export function notSupported(
-  path: FieldPath,
+  path: PathLike,
   badValue: unknown,
   supported: readonly string[],
 ): FieldError {
@@ -132,17 +132,17 @@ export function notSupported(
 }
 
 /** A value that must be unique and is not: `Duplicate value: "x"`. */
-export function duplicate(path: FieldPath, badValue: unknown): FieldError {
+export function duplicate(path: PathLike, badValue: unknown): FieldError {
   return fieldError('FieldValueDuplicate', path, '', badValue)
 }
 
 /** A reference to something that does not exist: `Not found: "x"`. */
-export function notFound(path: FieldPath, badValue: unknown): FieldError {
+export function notFound(path: PathLike, badValue: unknown): FieldError {
   return fieldError('FieldValueNotFound', path, '', badValue)
 }
 
 /** A well-formed value that is not allowed here: `Forbidden: detail`. */
-export function forbidden(path: FieldPath, detail: string): FieldError {
+export function forbidden(path: PathLike, detail: string): FieldError {
   return fieldError('FieldValueForbidden', path, detail)
 }
 
@@ -150,13 +150,13 @@ export function forbidden(path: FieldPath, detail: string): FieldError {
  * A value that exceeds its length limit: `Too long: may not be more than 63 bytes`. The value is
  * not printed.
  */
-export function tooLong(path: FieldPath, maxBytes: number, unit = 'bytes'): FieldError {
+export function tooLong(path: PathLike, maxBytes: number, unit = 'bytes'): FieldError {
   const detail = maxBytes >= 0 ? `may not be more than ${maxBytes} ${unit}` : 'value is too long'
   return fieldError('FieldValueTooLong', path, detail)
 }
 
 /** A list that exceeds its size limit: `Too many: 5: must have at most 3 items`. */
-export function tooMany(path: FieldPath, actual: number, max: number): FieldError {
+export function tooMany(path: PathLike, actual: number, max: number): FieldError {
   const detail =
     max >= 0 ? `must have at most ${max} ${max === 1 ? 'item' : 'items'}` : 'has too many items'
   return fieldError('FieldValueTooMany', path, detail, actual)

@@ -14,7 +14,7 @@ type TokenKind =
   | 'notin'
   | 'error'
 
-export interface Token {
+export interface LabelToken {
   readonly kind: TokenKind
   readonly text: string
 }
@@ -25,8 +25,8 @@ const SYMBOLS = new Set(['(', ')', ',', '!', '!=', '=', '==', '>', '<'])
  * Splits a label selector into tokens: apimachinery's `labels.Lexer`. The last token is always
  * `end`.
  */
-export function tokenizeLabelSelector(text: string): readonly Token[] {
-  const tokens: Token[] = []
+export function tokenizeLabelSelector(text: string): readonly LabelToken[] {
+  const tokens: LabelToken[] = []
   let index = 0
   while (index < text.length) {
     const char = text[index]!

@@ -9,21 +9,21 @@ export const mediaTypes = {
   protobuf: 'application/vnd.kubernetes.protobuf',
 } as const
 
-export type Format = keyof typeof mediaTypes
-const formats = Object.keys(mediaTypes) as Format[]
+export type MediaFormat = keyof typeof mediaTypes
+const formats = Object.keys(mediaTypes) as MediaFormat[]
 /** The formats in which a watch can be streamed. */
-const streamFormats: readonly Format[] = ['json', 'protobuf']
+const streamFormats: readonly MediaFormat[] = ['json', 'protobuf']
 
 /** A conversion of the response that the client requests with `as=` in the Accept header. */
-export type Transform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList'
+export type ResponseTransform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList'
 
 export interface NegotiatedFormat {
-  readonly format: Format
+  readonly format: MediaFormat
   /**
    * The conversion that the Accept header requests, such as to a Table. Undefined if the object is
    * returned unconverted.
    */
-  readonly transform?: Transform
+  readonly transform?: ResponseTransform
   /** The `meta.k8s.io` version of the requested Table or partial metadata. */
   readonly version?: 'v1' | 'v1beta1'
   /**
@@ -71,7 +71,7 @@ export function negotiate(
 }
 
 function matchClause(
-  format: Format,
+  format: MediaFormat,
   clause: AcceptClause,
   endpoint: EndpointKind,
 ): NegotiatedFormat | undefined {
@@ -146,7 +146,7 @@ function isPreferred(a: AcceptClause, b: AcceptClause): boolean {
 }
 
 /** The format of a request body. Undefined if the API server does not support the content type. */
-export function bodyFormat(contentType: string | undefined): Format | undefined {
+export function bodyFormat(contentType: string | undefined): MediaFormat | undefined {
   if (!contentType) return 'json'
   const type = mediaType(contentType)
   return formats.find((format) => mediaTypes[format] === type)

@@ -28,7 +28,7 @@ export interface RequestInfo {
   readonly path: string
 }
 
-export type Query = { readonly [name: string]: string | undefined }
+export type QueryParameters = { readonly [name: string]: string | undefined }
 
 /**
  * The subresources of a Namespace. Any other segment after `/namespaces/NAME` is a resource in that
@@ -52,7 +52,7 @@ const VERBS: { readonly [method: string]: string } = {
  * On a collection, `fieldSelector=metadata.name=x` sets the name, as it does for the real API
  * server's authorizer.
  */
-export function requestInfo(method: string, path: string, query: Query = {}): RequestInfo {
+export function requestInfo(method: string, path: string, query: QueryParameters = {}): RequestInfo {
   const target = parsePath(path)
   if (!target) return nonResourceRequest(method, path)
   let verb = target.verb || (VERBS[method] ?? '')
@@ -134,7 +134,7 @@ function nonResourceRequest(method: string, path: string): RequestInfo {
   }
 }
 
-function collectionVerb(verb: string, query: Query): string {
+function collectionVerb(verb: string, query: QueryParameters): string {
   if (verb === 'get') return isTrue(query.watch) ? 'watch' : 'list'
   return verb === 'delete' ? 'deletecollection' : verb
 }

@@ -2,7 +2,7 @@
 
 import { compareText, goQuote } from '../../std/go-text'
 import type { LabelSelector } from '../generated/meta-v1'
-import { type Token, tokenizeLabelSelector } from './label-lexer'
+import { type LabelToken, tokenizeLabelSelector } from './label-lexer'
 import { isQualifiedName, isValidLabelValue } from './names'
 
 export type Labels = { readonly [key: string]: string }
@@ -48,10 +48,10 @@ export function parseLabelSelector(text: string): SelectorResult<Requirements> {
 }
 
 class LabelParser {
-  readonly #tokens: readonly Token[]
+  readonly #tokens: readonly LabelToken[]
   #position = 0
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly LabelToken[]) {
     this.#tokens = tokens
   }
 
@@ -82,7 +82,7 @@ class LabelParser {
    * The next token, in a position where a key or a value is expected. In that position `in` and
    * `notin` are identifiers.
    */
-  #peek(): Token {
+  #peek(): LabelToken {
     const token = this.#tokens[this.#position] ?? { kind: 'end', text: '' }
     if (token.kind === 'in' || token.kind === 'notin') {
       return { kind: 'identifier', text: token.text }
@@ -90,7 +90,7 @@ class LabelParser {
     return token
   }
 
-  #take(): Token {
+  #take(): LabelToken {
     const token = this.#peek()
     this.#position += 1
     return token

@@ -63,7 +63,7 @@ interface Peer {
   readonly pods?: Requirements
 }
 
-export interface Policy {
+export interface CompiledPolicy {
   readonly key: string
   readonly namespace: string
   readonly podSelector: Requirements
@@ -74,7 +74,7 @@ export interface Policy {
   readonly egress?: readonly Rule[]
 }
 
-export function policyOf({ metadata, spec }: NetworkPolicy): Policy {
+export function policyOf({ metadata, spec }: NetworkPolicy): CompiledPolicy {
   const { namespace = '', name } = metadata
   const { ingress = [], egress = [] } = spec
   const types = spec.policyTypes ?? ['Ingress', ...(egress.length > 0 ? ['Egress'] : [])]
@@ -118,7 +118,7 @@ function blockOf({ cidr, except = [] }: IPBlock): NonNullable<Peer['block']> {
  * isolates the pod in that direction, in which case all traffic is allowed.
  */
 export function evaluatePolicies(
-  policies: readonly Policy[],
+  policies: readonly CompiledPolicy[],
   direction: Direction,
   connection: {
     readonly subject: PodIdentity

@@ -14,7 +14,7 @@ export interface FileContent {
 }
 
 /** Returns the content of a file. Undefined if there is no such file. */
-export type OpenFile = (path: string) => FileContent | undefined
+export type PkiFileReader = (path: string) => FileContent | undefined
 
 /** The certificates in a file, such as a CA bundle. Empty if it is missing or has none. */
 export function loadCertificates(file: FileContent | undefined): readonly Certificate[] {

@@ -4,7 +4,7 @@ import { decodeBase64 } from '../../std/base64'
 import { type Certificate, issueCertificate, type KeyPair } from './certificate'
 import type { RequestTemplate } from './certificate-request'
 import { altNamesFor } from './extensions'
-import { Kubeconfig } from './kubeconfig'
+import { EmbeddedKubeconfig } from './kubeconfig'
 import { subjectFor } from './name'
 import { deriveKey, fixedKeys } from './private-key'
 
@@ -200,9 +200,9 @@ export function issueKubeconfig(
   { user, groups, isLocal }: KubeadmKubeconfig,
   host: CertificateHost,
   options: Omit<IssueOptions, 'machine'>,
-): Kubeconfig {
+): EmbeddedKubeconfig {
   const keyPair = issueKeyPair(clientTemplate(user, groups), { ...options, machine: host.name })
   const server = `https://${isLocal ? host.ip : host.controlPlaneEndpoint}:6443`
   const { clusterName = 'kubernetes' } = host
-  return new Kubeconfig({ server, clusterName, roots: [options.ca.certificate], user, keyPair })
+  return new EmbeddedKubeconfig({ server, clusterName, roots: [options.ca.certificate], user, keyPair })
 }

@@ -3,7 +3,7 @@
 import { decodeBase64, encodeBase64 } from '../../std/base64'
 import { parseYaml } from '../../std/yaml-text'
 import type { Certificate, KeyPair } from './certificate'
-import { type FileContent, loadCertificates, loadKeyPair, type OpenFile } from './files'
+import { type FileContent, loadCertificates, loadKeyPair, type PkiFileReader } from './files'
 
 /** The server and the credentials of a kubeconfig's current context: client-go's `rest.Config`. */
 export interface KubeconfigFields {
@@ -24,7 +24,7 @@ export interface KubeconfigFields {
 }
 
 /** A kubeconfig with embedded credentials. Its text is generated on first use. */
-export class Kubeconfig implements FileContent {
+export class EmbeddedKubeconfig implements FileContent {
   readonly fields: KubeconfigFields
   #text: string | undefined
 
@@ -79,9 +79,9 @@ function findEntry(config: Section, kind: string, name: unknown): Section {
  * Loads the current context of a kubeconfig, with the files that it refers to. Returns client-go's
  * error message if the kubeconfig is missing or invalid.
  */
-export function loadKubeconfig(path: string, open: OpenFile): KubeconfigFields | string {
+export function loadKubeconfig(path: string, open: PkiFileReader): KubeconfigFields | string {
   const file = open(path)
-  if (file instanceof Kubeconfig) return file.fields
+  if (file instanceof EmbeddedKubeconfig) return file.fields
   if (file === undefined) return `stat ${path}: no such file or directory`
   const parsed = parseYaml(file.toString())
   if (!parsed.ok) return `error loading config file "${path}": ${parsed.error}`

@@ -3,7 +3,7 @@
 import { encodeBase64 } from '../../std/base64'
 import { lazy } from '../../std/lazy'
 import { type Certificate, issueCertificate, type KeyPair } from './certificate'
-import type { FileContent, OpenFile } from './files'
+import type { FileContent, PkiFileReader } from './files'
 import { type KubeconfigFields, loadKubeconfig } from './kubeconfig'
 import { subjectFor } from './name'
 import { deriveKey } from './private-key'
@@ -65,7 +65,7 @@ users:
 }
 
 /** Loads kubelet.conf like `loadKubeconfig`. Files that are still as installed aren't parsed. */
-export function loadKubeletKubeconfig(open: OpenFile): KubeconfigFields | string {
+export function loadKubeletKubeconfig(open: PkiFileReader): KubeconfigFields | string {
   const [file, current] = [open(kubeletKubeconfigPath), open(currentClientPath)]
   if (!(file instanceof RotatingKubeconfig && current instanceof KeyPairFile)) {
     return loadKubeconfig(kubeletKubeconfigPath, open)

@@ -8,13 +8,13 @@ import { aggregateMessages } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import { forbiddenStatus, notFoundStatus } from '../machinery/status'
 import type { KubeObject } from '../object'
-import { type AccessAttributes, resourceAccess, type User } from './access'
+import { type AccessAttributes, resourceAccess, type UserInfo } from './access'
 import { compactRules, countPermissions, permissionsMax, uncoveredRules } from './coverage'
-import { type Binding, type Policy, rbacGroup, roleOf, rulesOf } from './policy'
+import { type Binding, type RbacPolicy, rbacGroup, roleOf, rulesOf } from './policy'
 
 /** A create or update of a Role, a ClusterRole or one of their bindings. */
 export interface RbacWrite {
-  readonly user: User
+  readonly user: UserInfo
   readonly resource: string
   /** Empty for the cluster-scoped kinds. */
   readonly namespace: string
@@ -33,14 +33,14 @@ export const fullAuthority: readonly PolicyRule[] = [
 ]
 
 /** Returns the error for a write that would escalate privileges. Undefined if it is allowed. */
-export function checkEscalation(policy: Policy, write: RbacWrite): Status | undefined {
+export function checkEscalation(policy: RbacPolicy, write: RbacWrite): Status | undefined {
   if (write.oldObject && changesOnlyOwnership(write.object, write.oldObject)) return undefined
   return write.resource.endsWith('bindings')
     ? checkBinding(policy, write)
     : checkRole(policy, write)
 }
 
-function checkRole(policy: Policy, write: RbacWrite): Status | undefined {
+function checkRole(policy: RbacPolicy, write: RbacWrite): Status | undefined {
   const { resource, namespace, name } = write
   const escalate = resourceAccess({ verb: 'escalate', group: rbacGroup, resource, namespace, name })
   if (write.isAllowed(escalate)) return undefined
@@ -54,7 +54,7 @@ function checkRole(policy: Policy, write: RbacWrite): Status | undefined {
   return forbid(write, 'must have cluster-admin privileges to use the aggregationRule')
 }
 
-function checkBinding(policy: Policy, write: RbacWrite): Status | undefined {
+function checkBinding(policy: RbacPolicy, write: RbacWrite): Status | undefined {
   const { namespace } = write
   const { metadata, roleRef } = write.object as Partial<Binding> & KubeObject
   const { kind = '', name = '' } = roleRef ?? {}
@@ -69,7 +69,7 @@ function checkBinding(policy: Policy, write: RbacWrite): Status | undefined {
 }
 
 function requireHeld(
-  policy: Policy,
+  policy: RbacPolicy,
   write: RbacWrite,
   wanted: readonly PolicyRule[],
 ): Status | undefined {

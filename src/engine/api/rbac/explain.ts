@@ -8,13 +8,13 @@ import {
   combinedResource,
   pathAccess,
   resourceAccess,
-  type User,
+  type UserInfo,
 } from './access'
 import {
   type Binding,
   findGrant,
   grantsOf,
-  type Policy,
+  type RbacPolicy,
   policyOf,
   roleOf,
   serviceAccountUser,
@@ -23,7 +23,7 @@ import {
 import { matchesGroup, matchesName, matchesResource, matchesVerb, ruleAllows } from './rules'
 
 export interface RefusedRequest {
-  readonly user: User
+  readonly user: UserInfo
   readonly access: AccessAttributes
   /** True if the resource is known to have no namespaces, like nodes. */
   readonly isClusterScoped?: boolean
@@ -90,7 +90,7 @@ function ruleFor(access: AccessAttributes): PolicyRule {
   return { apiGroups: [access.group], resources: [combinedResource(access)], verbs }
 }
 
-function missingRole(policy: Policy, binding: Binding): NearMiss[] {
+function missingRole(policy: RbacPolicy, binding: Binding): NearMiss[] {
   if (roleOf(policy, binding)) return []
   const { kind, name } = binding.roleRef
   const isRole = kind === 'Role'
@@ -116,7 +116,7 @@ function otherScope(binding: Binding, { access, isClusterScoped }: RefusedReques
 }
 
 /** Finds a subject that was probably meant to be the user, such as the wrong kind or namespace. */
-function similarSubject(binding: Binding, { user, groups }: User): NearMiss[] {
+function similarSubject(binding: Binding, { user, groups }: UserInfo): NearMiss[] {
   const shortName = user.slice(user.lastIndexOf(':') + 1)
   const names = [user, shortName, ...groups.filter((group) => !group.startsWith('system:'))]
   const isSimilar = ({ name }: Subject) => names.some((n) => n.toLowerCase() === name.toLowerCase())
@@ -237,7 +237,7 @@ export function parseAccessDenied(
 }
 
 /** Returns a user with the groups that the API server adds to those of its credentials. */
-export function withImplicitGroups(user: string, groups: readonly string[] = []): User {
+export function withImplicitGroups(user: string, groups: readonly string[] = []): UserInfo {
   if (user === 'system:anonymous') return { user, groups: ['system:unauthenticated'] }
   const [system, kind, namespace = '', name] = user.split(':')
   const isAccount = system === 'system' && kind === 'serviceaccount' && name !== undefined

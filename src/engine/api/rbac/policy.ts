@@ -12,7 +12,7 @@ import type {
 } from '../generated/rbac-v1'
 import { aggregateMessages } from '../machinery/field'
 import type { KubeObject } from '../object'
-import type { AccessAttributes, AccessDecision, User } from './access'
+import type { AccessAttributes, AccessDecision, UserInfo } from './access'
 import { ruleAllows } from './rules'
 
 export const rbacGroup = 'rbac.authorization.k8s.io'
@@ -24,7 +24,7 @@ export type Binding = RoleBinding
  * A cluster's RBAC objects. The empty namespace holds the ClusterRoles and ClusterRoleBindings.
  * `bindings` must return the same array until a binding of that namespace changes.
  */
-export interface Policy {
+export interface RbacPolicy {
   bindings(namespace: string): readonly Binding[]
   role(namespace: string, name: string): Role | ClusterRole | undefined
 }
@@ -55,7 +55,7 @@ const subjectIndexCache = new WeakMap<readonly Binding[], SubjectIndex>()
 const noGrants: readonly IndexedGrant[] = []
 
 /** Returns the policy that consists of the RBAC objects in a list. Other kinds are ignored. */
-export function policyOf(objects: Iterable<KubeObject>): Policy {
+export function policyOf(objects: Iterable<KubeObject>): RbacPolicy {
   const bindings = new Map<string, Binding[]>()
   const roles = new Map<string, Role>()
   for (const object of objects) {
@@ -75,8 +75,8 @@ export function policyOf(objects: Iterable<KubeObject>): Policy {
 
 /** Decides a request by RBAC. A refusal's reason lists the user's bindings to missing roles. */
 export function authorizeByPolicy(
-  policy: Policy,
-  user: User,
+  policy: RbacPolicy,
+  user: UserInfo,
   access: AccessAttributes,
 ): AccessDecision {
   const grant = findGrant(policy, user, access)
@@ -90,8 +90,8 @@ export function authorizeByPolicy(
 
 /** Returns a binding that allows a request, cluster-wide ones first. Undefined if there is none. */
 export function findGrant(
-  policy: Policy,
-  user: User,
+  policy: RbacPolicy,
+  user: UserInfo,
   access: AccessAttributes,
 ): IndexedGrant | undefined {
   const request = { user, access }
@@ -100,7 +100,7 @@ export function findGrant(
 }
 
 /** Returns the bindings of one namespace that name the user or one of the user's groups. */
-export function grantsOf(policy: Policy, user: User, namespace: string): readonly Grant[] {
+export function grantsOf(policy: RbacPolicy, user: UserInfo, namespace: string): readonly Grant[] {
   const { users, groups } = subjectIndexOf(policy.bindings(namespace))
   const all = [user.user]
     .flatMap((name) => users.get(name) ?? noGrants)
@@ -114,8 +114,8 @@ export function grantsOf(policy: Policy, user: User, namespace: string): readonl
  * don't exist. Upstream's `RulesFor`.
  */
 export function rulesOf(
-  policy: Policy,
-  user: User,
+  policy: RbacPolicy,
+  user: UserInfo,
   namespace: string,
 ): { readonly rules: readonly PolicyRule[]; readonly missingRoles: readonly RoleRef[] } {
   const scopes = namespace === '' ? [''] : ['', namespace]
@@ -129,12 +129,12 @@ export function rulesOf(
 }
 
 /** Returns the role that a binding refers to. Undefined if it doesn't exist. */
-export function roleOf(policy: Policy, { metadata, roleRef }: Binding): Role | undefined {
+export function roleOf(policy: RbacPolicy, { metadata, roleRef }: Binding): Role | undefined {
   return policy.role(roleRef.kind === 'Role' ? (metadata.namespace ?? '') : '', roleRef.name)
 }
 
 /** The user that a service account's token authenticates. */
-export function serviceAccountUser(namespace: string, name: string): User {
+export function serviceAccountUser(namespace: string, name: string): UserInfo {
   const all = 'system:serviceaccounts'
   return {
     user: `system:serviceaccount:${namespace}:${name}`,
@@ -148,9 +148,9 @@ export function subjectNamespace({ binding, subject }: Grant): string {
 }
 
 function findGrantIn(
-  policy: Policy,
+  policy: RbacPolicy,
   namespace: string,
-  { user, access }: { readonly user: User; readonly access: AccessAttributes },
+  { user, access }: { readonly user: UserInfo; readonly access: AccessAttributes },
 ): IndexedGrant | undefined {
   const bindings = policy.bindings(namespace)
   if (bindings.length === 0) return undefined
@@ -161,7 +161,7 @@ function findGrantIn(
 }
 
 function firstAllowing(
-  policy: Policy,
+  policy: RbacPolicy,
   grants: readonly IndexedGrant[] | undefined,
   access: AccessAttributes,
 ): IndexedGrant | undefined {

@@ -7,7 +7,7 @@ import { formatRequirements, selectorRequirements } from '../machinery/selectors
 import { humanDuration, parseTime } from '../machinery/time'
 import type { KubeObject } from '../object'
 
-export interface Column {
+export interface TableColumn {
   readonly name: string
   readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date'
   readonly format: string
@@ -16,12 +16,12 @@ export interface Column {
   readonly priority: number
 }
 
-export type Cell = string | number | boolean | null
+export type TableCell = string | number | boolean | null
 
 /** The columns and cells of one kind's table. `now` is in microseconds since 1970. */
 export interface Printer {
-  readonly columns: readonly Column[]
-  cells(object: KubeObject, now: number): readonly Cell[]
+  readonly columns: readonly TableColumn[]
+  cells(object: KubeObject, now: number): readonly TableCell[]
   conditions?(object: KubeObject):
     | readonly {
         readonly type: string
@@ -37,30 +37,30 @@ export interface Printer {
  * kind.
  */
 export function printer<T extends KubeObject>(
-  columns: readonly Column[],
-  cells: (object: T, now: number) => readonly Cell[],
+  columns: readonly TableColumn[],
+  cells: (object: T, now: number) => readonly TableCell[],
 ): Printer {
   return { columns, cells: (object, now) => cells(object as T, now) }
 }
 
-export function text(name: string, description: string): Column {
+export function text(name: string, description: string): TableColumn {
   return { name, type: 'string', format: '', description, priority: 0 }
 }
 
-export function integer(name: string, description: string): Column {
+export function integer(name: string, description: string): TableColumn {
   return { name, type: 'integer', format: '', description, priority: 0 }
 }
 
-export function flag(name: string, description: string): Column {
+export function flag(name: string, description: string): TableColumn {
   return { name, type: 'boolean', format: '', description, priority: 0 }
 }
 
 /** Marks a column to be shown only with `-o wide`. */
-export function wide(column: Column): Column {
+export function wide(column: TableColumn): TableColumn {
   return { ...column, priority: 1 }
 }
 
-export const NAME: Column = {
+export const NAME: TableColumn = {
   name: 'Name',
   type: 'string',
   format: 'name',
@@ -70,7 +70,7 @@ export const NAME: Column = {
 
 export const AGE = text('Age', 'Time since the object was created.')
 
-export const TEMPLATE_COLUMNS: readonly Column[] = [
+export const TEMPLATE_COLUMNS: readonly TableColumn[] = [
   wide(text('Containers', "Names of the template's containers.")),
   wide(text('Images', "Images of the template's containers.")),
 ]

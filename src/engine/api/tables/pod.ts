@@ -2,7 +2,7 @@
 import type { ContainerStatus, Pod } from '../generated/core-v1'
 import { hasCondition } from '../machinery/conditions'
 import { humanDuration, parseTime } from '../machinery/time'
-import { AGE, type Cell, NAME, NONE, type Printer, text, timeSince, wide } from './column'
+import { AGE, type TableCell, NAME, NONE, type Printer, text, timeSince, wide } from './column'
 
 /**
  * A pod's readiness, status and restarts, as `kubectl get pods` shows them. See
@@ -33,7 +33,7 @@ export const POD_PRINTER: Printer = {
   conditions: (object) => podConditions(object as Pod),
 }
 
-function podCells(pod: Pod, now: number): readonly Cell[] {
+function podCells(pod: Pod, now: number): readonly TableCell[] {
   const { ready, total, reason, restarts, lastRestart } = summarize(pod)
   const ago = restarts !== 0 && lastRestart > 0 ? ` (${humanDuration(now - lastRestart)} ago)` : ''
   return [

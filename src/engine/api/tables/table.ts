@@ -5,7 +5,7 @@ import type { KubeObject } from '../object'
 import { ADMISSION_PRINTERS } from './admission'
 import { AUTOSCALING_PRINTERS } from './autoscaling'
 import { CLUSTER_PRINTERS } from './cluster'
-import { type Cell, type Column, NAME, type Printer } from './column'
+import { type TableCell, type TableColumn, NAME, type Printer } from './column'
 import { CORE_PRINTERS } from './core'
 import { DEVICE_PRINTERS } from './devices'
 import { GATEWAY_PRINTERS } from './gateway'
@@ -21,7 +21,7 @@ import { WORKLOAD_PRINTERS } from './workloads'
 export type IncludeObject = 'None' | 'Metadata' | 'Object'
 
 export interface TableRow {
-  readonly cells: readonly Cell[]
+  readonly cells: readonly TableCell[]
   readonly conditions?: readonly {
     readonly type: string
     readonly status: string
@@ -40,7 +40,7 @@ export interface Table {
     readonly continue?: string
     readonly remainingItemCount?: number
   }
-  readonly columnDefinitions: readonly Column[] | null
+  readonly columnDefinitions: readonly TableColumn[] | null
   readonly rows: readonly TableRow[] | null
 }
 

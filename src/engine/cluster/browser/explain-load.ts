@@ -12,7 +12,7 @@ import type { LostForward } from '../../lab/traffic/port-forward'
 import { isLoopbackHost } from '../../node/network/request-trace'
 import { newestMember } from '../etcd-members'
 import type { LabHost } from '../lab-program/lab-program'
-import type { BrowserDeps, Exchange } from './web-client'
+import type { BrowserDeps, BrowserExchange } from './web-client'
 
 const localPortAdvice: { readonly [installer: string]: string } = {
   minikube: ' An Ingress or a LoadBalancer Service needs minikube tunnel.',
@@ -20,7 +20,7 @@ const localPortAdvice: { readonly [installer: string]: string } = {
 }
 
 /** Whether a request stayed on the user's computer, and didn't reach a node's port or a tunnel. */
-function isLocal({ publicAddresses }: LabHost, { url, hops }: Exchange): boolean {
+function isLocal({ publicAddresses }: LabHost, { url, hops }: BrowserExchange): boolean {
   return (
     isLoopbackHost(publicAddresses.resolve(url.host) ?? url.host) &&
     !publicAddresses.localPorts.has(url.port) &&
@@ -29,13 +29,13 @@ function isLocal({ publicAddresses }: LabHost, { url, hops }: Exchange): boolean
 }
 
 /** Undefined unless the load failed because kubectl gave up the forward of its port. */
-export function lostForwardOf(deps: BrowserDeps, exchange: Exchange): LostForward | undefined {
+export function lostForwardOf(deps: BrowserDeps, exchange: BrowserExchange): LostForward | undefined {
   const isLost = /CONNECTION|TIMED_OUT/.test(`${exchange.result}`) && isLocal(deps.lab, exchange)
   return isLost ? deps.lostForwards.get(exchange.url.port) : undefined
 }
 
 /** Returns the connection test's cause and advice. Undefined unless the load failed. */
-export function causeOf(lab: LabHost, exchange: Exchange): string | undefined {
+export function causeOf(lab: LabHost, exchange: BrowserExchange): string | undefined {
   const { url, result, hops } = exchange
   const status = typeof result === 'string' ? 0 : result.status
   if (status > 0 && status < 400) return undefined

@@ -13,7 +13,7 @@ import { type HttpResponse, headerOf } from '../../userland/net/network'
 import type { ParsedUrl } from '../../userland/net/url'
 import { causeOf, lostForwardOf, responderOf } from './explain-load'
 import { findReferences } from './references'
-import type { BrowserDeps, Exchange, WebClient } from './web-client'
+import type { BrowserDeps, BrowserExchange, WebClient } from './web-client'
 import { parseWebUrl } from './web-url'
 
 interface LoadResult {
@@ -23,7 +23,7 @@ interface LoadResult {
   /** Undefined if the browser shows an error instead. */
   readonly page?: WebPage
   /** The request for the page itself. Undefined if the URL is invalid. */
-  readonly exchange?: Exchange
+  readonly exchange?: BrowserExchange
 }
 
 const pageTypes = 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8'
@@ -38,7 +38,7 @@ export function* loadPage(deps: BrowserDeps, client: WebClient, to: Navigation):
   return { ...(yield* finishLoad(deps, client, exchange)), exchange }
 }
 
-function* finishLoad(deps: BrowserDeps, client: WebClient, exchange: Exchange): Task<LoadResult> {
+function* finishLoad(deps: BrowserDeps, client: WebClient, exchange: BrowserExchange): Task<LoadResult> {
   const { result } = exchange
   const url = exchange.url.text
   const lostForward = lostForwardOf(deps, exchange)

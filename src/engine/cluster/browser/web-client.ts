@@ -5,7 +5,7 @@ import type { BrowserError } from '../../lab/traffic/browser'
 import type { Hop } from '../../lab/traffic/hops'
 import type { LostForward } from '../../lab/traffic/port-forward'
 import { redirectsMax } from '../../lab/traffic/web-page'
-import { isLoopbackHost, type RequestTrace } from '../../node/network/request-trace'
+import { isLoopbackHost, type HopTrace } from '../../node/network/request-trace'
 import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import { firstOf, type Task, wait } from '../../sim/task'
@@ -17,7 +17,7 @@ import {
   type HttpRequest,
   type HttpResponse,
   headerOf,
-  type Network,
+  type SocketNetwork,
   type NetworkError,
 } from '../../userland/net/network'
 import { isPlaceholderCertificate } from '../../userland/net/placeholder-sites'
@@ -34,9 +34,9 @@ export interface BrowserDeps {
   /** By local port. */
   readonly lostForwards: ReadonlyMap<number, LostForward>
   /** The network of the user's computer. */
-  network(): Network
+  network(): SocketNetwork
   /** The network that `localhost` names. Undefined while an exam's machine is off. */
-  localNetwork(): Network | undefined
+  localNetwork(): SocketNetwork | undefined
 }
 
 export interface WebRequest {
@@ -46,7 +46,7 @@ export interface WebRequest {
 }
 
 /** The last request after all redirects, with its result. */
-export interface Exchange {
+export interface BrowserExchange {
   readonly url: ParsedUrl
   readonly result: HttpResponse | BrowserError
   readonly hops: readonly Hop[]
@@ -105,7 +105,7 @@ export class WebClient {
   }
 
   /** Sends a request, and follows its redirects. */
-  *fetch(first: WebRequest): Task<Exchange> {
+  *fetch(first: WebRequest): Task<BrowserExchange> {
     let request = first
     for (let count = 0; count <= redirectsMax; count++) {
       const trace = this.#deps.lab.trafficDeps.requests.startTrace('internet')
@@ -122,7 +122,7 @@ export class WebClient {
     return { url: first.url, result: 'ERR_TOO_MANY_REDIRECTS', hops: [] }
   }
 
-  *#send(request: WebRequest, trace: RequestTrace): Task<Exchange['result']> {
+  *#send(request: WebRequest, trace: HopTrace): Task<BrowserExchange['result']> {
     const { url } = request
     const { env, network, localNetwork } = this.#deps
     const address = yield* this.#resolve(url, trace)
@@ -176,7 +176,7 @@ export class WebClient {
   }
 
   /** Tries /etc/hosts and DNS, and then the hosts of Ingresses and Gateways, as Visitors do. */
-  *#resolve({ host, port }: ParsedUrl, trace: RequestTrace): Task<string | undefined> {
+  *#resolve({ host, port }: ParsedUrl, trace: HopTrace): Task<string | undefined> {
     const { env, lab, network } = this.#deps
     if (host === 'localhost' || host === '0.0.0.0') return '127.0.0.1'
     if (parseAddress(host) !== undefined) return host

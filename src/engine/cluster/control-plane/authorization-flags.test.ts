@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseAuthorizationModes } from './authorization-flags'
-import { Flags } from './flags'
+import { ComponentFlags } from './flags'
 
 it.each([
   ['Node,RBAC', ['Node', 'RBAC']],
@@ -9,6 +9,6 @@ it.each([
   ['RBAC,RBAC', 'authorization-mode ["RBAC" "RBAC"] has mode specified more than once'],
   ['Node,Webhook', "authorization-mode Webhook's authorization config file not passed"],
 ])('parses --authorization-mode=%s', (value, expected) => {
-  const flags = new Flags(new Map([['authorization-mode', value]]))
+  const flags = new ComponentFlags(new Map([['authorization-mode', value]]))
   expect(parseAuthorizationModes(flags)).toEqual(expected)
 })

@@ -4,7 +4,7 @@ import {
 } from '../../control-plane/apiserver/authorization/authorizer'
 import { type Gap, refusedGap } from '../../std/gap'
 import { goQuote } from '../../std/go-text'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 
 /** The modes that need a file, each with its flag and kube-apiserver's error if that is unset. */
 const modesWithFile = new Map([
@@ -19,7 +19,7 @@ const modesWithFile = new Map([
  * Parses `--authorization-mode`, or returns kube-apiserver's error. Without the flag, everything is
  * allowed. Upstream's `BuiltInAuthorizationOptions.Validate`.
  */
-export function parseAuthorizationModes(flags: Flags): readonly AuthorizationMode[] | string | Gap {
+export function parseAuthorizationModes(flags: ComponentFlags): readonly AuthorizationMode[] | string | Gap {
   if (flags.text('authorization-config') !== undefined) {
     return refusedGap(
       'option',

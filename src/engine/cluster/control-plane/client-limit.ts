@@ -1,6 +1,6 @@
 import type { ClientLimit } from '../../client/rate-limit'
 import type { ClusterSpec } from '../../lab/spec/spec'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 
 /**
  * Above this many workers, the components get a higher API rate limit. At the default limit,
@@ -27,7 +27,7 @@ export const largeClusterFlags = (spec: ClusterSpec): readonly string[] =>
  * such flags, and get the higher limit automatically in a large cluster.
  */
 export function clientLimit(
-  flags: Flags,
+  flags: ComponentFlags,
   spec: ClusterSpec,
   defaultLimit: ClientLimit,
 ): ClientLimit {

@@ -1,7 +1,7 @@
 import { ignoredOptions } from '../../api/machinery/not-simulated'
-import type { FileContent, OpenFile } from '../../api/pki/files'
+import type { FileContent, PkiFileReader } from '../../api/pki/files'
 import type { ProcessProgramFactory } from '../../node/runtime/component'
-import type { ContainerConfig, Mount } from '../../node/runtime/cri'
+import type { ContainerConfig, ContainerMount } from '../../node/runtime/cri'
 import type { LazyModule } from '../../sim/lazy-module'
 import { recordComponentGap, reportNotice } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
@@ -13,7 +13,7 @@ import { machineFiles, machineFilesIfUsed } from '../../userland/files/machine-f
 import { root } from '../../userland/files/user'
 import { changedGates } from './feature-gates'
 import { flagSupport } from './flag-support'
-import { type Flags, parseFlags } from './flags'
+import { type ComponentFlags, parseFlags } from './flags'
 import { checkRequiredFiles } from './required-files'
 import { commandFailed, type StartupFailure } from './startup-failure'
 import { reportUnsimulatedFlags } from './unsimulated-flags'
@@ -22,7 +22,7 @@ import { reportUnsimulatedFlags } from './unsimulated-flags'
  * Reads a file that is mounted into a component's container. Returns undefined if there is no such
  * file.
  */
-export type ReadFile = (path: string) => string | undefined
+export type FileReader = (path: string) => string | undefined
 
 /**
  * Creates a component's process from its flags and the files that they name, or returns why it
@@ -31,9 +31,9 @@ export type ReadFile = (path: string) => string | undefined
  * A component that runs outside a container gets none.
  */
 export type ComponentFactory = (
-  flags: Flags,
-  read: ReadFile,
-  open: OpenFile,
+  flags: ComponentFlags,
+  read: FileReader,
+  open: PkiFileReader,
   hostPathOf?: HostPathOf,
 ) => ProcessFactory | StartupFailure
 
@@ -78,7 +78,7 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
 }
 
 /** Makes a component exit for an invalid feature gate, and report those that differ from the default. */
-function withFeatureGates(name: string, flags: Flags, program: ProcessFactory): ProcessFactory {
+function withFeatureGates(name: string, flags: ComponentFlags, program: ProcessFactory): ProcessFactory {
   const entries = flags.list('feature-gates')
   if (entries.length === 0 || name === 'etcd' || !flagSupport[name]) return program
   const changed = changedGates(entries)
@@ -125,7 +125,7 @@ export function failingProcess({
   })
 }
 
-function logFlags(env: ProcessEnv, flags: Flags): void {
+function logFlags(env: ProcessEnv, flags: ComponentFlags): void {
   for (const [name, value] of flags.all) {
     env.note('program.output', `I flags.go:64] FLAG: --${name}=${goQuote(value)}`)
   }
@@ -143,7 +143,7 @@ function isMounted(env: ProcessEnv, container: ContainerConfig, path: string): b
  * Returns a component's `open`, which caches the machine's files by path until its disk changes. API
  * servers reread their certificates every second, which took 7 % of an idle cluster's time.
  */
-function fileOpener(env: ProcessEnv, container: ContainerConfig): OpenFile {
+function fileOpener(env: ProcessEnv, container: ContainerConfig): PkiFileReader {
   const fileCache = new Map<string, FileContent | undefined>()
   let cachedVersion: number | undefined
   return (path) => {
@@ -183,7 +183,7 @@ function hostPathOf(
   return nearest?.hostPath && nearest.hostPath + path.slice(nearest.path.length)
 }
 
-function nearestMount({ mounts = [] }: ContainerConfig, path: string): Mount | undefined {
-  const isBelow = (mount: Mount) => path === mount.path || path.startsWith(`${mount.path}/`)
+function nearestMount({ mounts = [] }: ContainerConfig, path: string): ContainerMount | undefined {
+  const isBelow = (mount: ContainerMount) => path === mount.path || path.startsWith(`${mount.path}/`)
   return mounts.filter(isBelow).sort((a, b) => b.path.length - a.path.length)[0]
 }

@@ -4,7 +4,7 @@ import { type ClusterSpec, podNetworksOf, usesCloudRoutes } from '../../lab/spec
 import { millis, seconds } from '../../sim/time'
 import { goQuote } from '../../std/go-text'
 import { clientLimit } from './client-limit'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 
 /**
  * The short controller names from before v1.28, which many manifests still use, mapped to the
@@ -75,7 +75,7 @@ const nameOf = (entry: string) => {
  * all are known.
  */
 export function validateControllers(
-  flags: Flags,
+  flags: ComponentFlags,
   names: ReadonlySet<string> = knownControllers,
 ): string | undefined {
   const isKnown = (entry: string) => entry === '*' || names.has(nameOf(entry))
@@ -88,7 +88,7 @@ export const missingControllers = [...knownControllers].filter(
   (known) => !controllers.some(({ name }) => name === known),
 )
 
-export function unsimulatedControllers(flags: Flags): readonly string[] {
+export function unsimulatedControllers(flags: ComponentFlags): readonly string[] {
   const entries = flags
     .list('controllers')
     .filter((entry) => missingControllers.includes(nameOf(entry)))
@@ -103,7 +103,7 @@ const cloudControllers = new Set([
 ])
 
 /** Validates the --controllers flag of the cloud-controller-manager. */
-export const validateCloudControllers = (flags: Flags): string | undefined =>
+export const validateCloudControllers = (flags: ComponentFlags): string | undefined =>
   validateControllers(flags, cloudControllers)
 
 /**
@@ -111,7 +111,7 @@ export const validateCloudControllers = (flags: Flags): string | undefined =>
  * disables. A hosted master has no flags.
  */
 export function disabledCloudControllers(
-  flags: Flags,
+  flags: ComponentFlags,
   spec: ClusterSpec,
 ): (controller: string) => boolean {
   const isListedAsDisabled = disabledControllers(flags.list('controllers'))
@@ -123,7 +123,7 @@ export function disabledCloudControllers(
  * The controller settings that kube-controller-manager's flags specify. Settings without a flag are
  * omitted, and keep their defaults.
  */
-export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<ControllerSettings> {
+export function controllerSettings(flags: ComponentFlags, spec: ClusterSpec): Partial<ControllerSettings> {
   const hasRanges = flags.boolean('allocate-node-cidrs') ?? spec.hosted
   const networks = hasRanges ? (flags.text('cluster-cidr') ?? podNetworksOf(spec)) : ''
   const fromFlags: Partial<ControllerSettings> = {
@@ -162,7 +162,7 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
 const retryPeriodMin = millis(100)
 const jitterFactor = 1.2
 
-function electionTiming(flags: Flags) {
+function electionTiming(flags: ComponentFlags) {
   const duration = (name: string) => flags.duration(`leader-elect-${name}`)
   return {
     leaseDuration: duration('lease-duration') ?? seconds(15),
@@ -172,7 +172,7 @@ function electionTiming(flags: Flags) {
 }
 
 /** Returns the error of client-go's `NewLeaderElector`. Undefined if the timing is valid. */
-export function validateElection(flags: Flags): string | undefined {
+export function validateElection(flags: ComponentFlags): string | undefined {
   const { leaseDuration, renewDeadline, retryPeriod } = electionTiming(flags)
   if (leaseDuration <= renewDeadline) return 'leaseDuration must be greater than renewDeadline'
   if (renewDeadline > retryPeriod * jitterFactor) return undefined
@@ -182,7 +182,7 @@ export function validateElection(flags: Flags): string | undefined {
 /** The shortest simulated sync period. A shorter one would slow the whole simulation down. */
 const autoscalerSyncPeriodMin = seconds(1)
 
-function autoscalerSettings(flags: Flags): Partial<ControllerSettings> {
+function autoscalerSettings(flags: ComponentFlags): Partial<ControllerSettings> {
   const duration = (name: string) => flags.duration(`horizontal-pod-autoscaler-${name}`)
   const period = duration('sync-period')
   return {

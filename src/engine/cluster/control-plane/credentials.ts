@@ -5,7 +5,7 @@ import {
   loadKeyPair,
   loadPrivateKey,
   loadPublicKeys,
-  type OpenFile,
+  type PkiFileReader,
 } from '../../api/pki/files'
 import { Jwt } from '../../api/pki/jwt'
 import { loadKubeconfig } from '../../api/pki/kubeconfig'
@@ -17,7 +17,7 @@ import type { AuthenticationOptions } from '../../control-plane/apiserver/authen
 import type { FrontProxy } from '../../control-plane/apiserver/handlers/backend'
 import type { ControllerSettings } from '../../control-plane/controllers/settings'
 import { seconds } from '../../sim/time'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 
 const pki = '/etc/kubernetes/pki'
 
@@ -48,8 +48,8 @@ export const hostedCredentialFlags: readonly [name: string, value: string][] = O
 
 /** Returns kube-apiserver's error message if a flag is missing or a file is invalid. */
 export function loadAuthenticationOptions(
-  flags: Flags,
-  open: OpenFile,
+  flags: ComponentFlags,
+  open: PkiFileReader,
 ): AuthenticationOptions | string {
   const [issuer] = flags.list('service-account-issuer')
   const signingKeyPath = flags.text('service-account-signing-key-file')
@@ -88,8 +88,8 @@ export function loadAuthenticationOptions(
  * has become invalid, it returns the content from startup, which has to be valid.
  */
 function certificateLoader(
-  flags: Flags,
-  open: OpenFile,
+  flags: ComponentFlags,
+  open: PkiFileReader,
 ): AuthenticationOptions['loadCertificates'] | string {
   const file = (flag: string) => open(flags.text(flag) ?? '')
   const loadServing = () => loadKeyPair(file('tls-cert-file'), file('tls-private-key-file'))
@@ -112,7 +112,7 @@ function certificateLoader(
 }
 
 /** Reads the aggregator's certificates. Undefined without `--requestheader-client-ca-file`. */
-export function loadFrontProxy(flags: Flags, open: OpenFile): FrontProxy | undefined {
+export function loadFrontProxy(flags: ComponentFlags, open: PkiFileReader): FrontProxy | undefined {
   if (!flags.text('requestheader-client-ca-file')) return undefined
   const load = (flag: string) => loadCertificates(open(flags.text(flag) ?? ''))
   const files = ['client-ca-file', 'requestheader-client-ca-file']
@@ -138,7 +138,7 @@ export interface ClientConfig {
  */
 export function loadClientConfig(
   path: string,
-  open: OpenFile,
+  open: PkiFileReader,
   ownIp: string,
 ): ClientConfig | string {
   const config = loadKubeconfig(path, open)
@@ -157,7 +157,7 @@ export function loadClientConfig(
 }
 
 /** client-go's fallback without a kubeconfig. It fails in a static pod, which has no token. */
-export function loadInClusterConfig(server: string, open: OpenFile): ClientConfig | string {
+export function loadInClusterConfig(server: string, open: PkiFileReader): ClientConfig | string {
   const file = open('/var/run/secrets/kubernetes.io/serviceaccount/token')
   if (file === undefined) {
     return 'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
@@ -168,8 +168,8 @@ export function loadInClusterConfig(server: string, open: OpenFile): ClientConfi
 
 /** Returns kube-controller-manager's error message if a file is missing or invalid. */
 export function loadControllerKeys(
-  flags: Flags,
-  open: OpenFile,
+  flags: ComponentFlags,
+  open: PkiFileReader,
 ): Pick<ControllerSettings, 'rootCa' | 'signingCa' | 'serviceAccountKey'> | string {
   const names = [
     'root-ca-file',

@@ -1,10 +1,10 @@
 // How kube-apiserver connects to etcd: upstream's `EtcdOptions` and `newETCD3Client`.
 
-import { loadCertificates, loadKeyPair, type OpenFile } from '../../api/pki/files'
+import { loadCertificates, loadKeyPair, type PkiFileReader } from '../../api/pki/files'
 import { connectionWarning, storageTimeout } from '../../control-plane/apiserver/etcd-connection'
 import type { ApiServerOptions } from '../../control-plane/apiserver/server'
 import { clientPort } from '../../control-plane/etcd/rpc'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 import { commandFailed, etcdUnreachable, type StartupFailure } from './startup-failure'
 
 /** The ports of a master on which a connection fails later than at once: peers, metrics, the API. */
@@ -12,8 +12,8 @@ const otherOpenPorts = [2380, 2381, 6443]
 
 /** Reads `--etcd-servers` and the flags of etcd's certificates, or returns why the server exits. */
 export function loadEtcdClient(
-  flags: Flags,
-  open: OpenFile,
+  flags: ComponentFlags,
+  open: PkiFileReader,
 ): Pick<ApiServerOptions, 'etcdEndpoints' | 'etcdTls'> | StartupFailure {
   if (!flags.text('etcd-servers')) return commandFailed('--etcd-servers must be specified')
   const pair = loadFlaggedKeyPair(open, flags.text('etcd-certfile'), flags.text('etcd-keyfile'))
@@ -41,7 +41,7 @@ export function loadEtcdClient(
 
 /** etcd's `TLSInfo.baseConfig`. Returns Go's error, or undefined if neither file is named. */
 export function loadFlaggedKeyPair(
-  open: OpenFile,
+  open: PkiFileReader,
   certificateFile = '',
   keyFile = '',
 ): ReturnType<typeof loadKeyPair> | undefined {

@@ -1,5 +1,5 @@
 // Creates etcd from its flags, in a static pod or as a systemd unit: etcd's `etcdmain`.
-import { loadCertificates, type OpenFile } from '../../api/pki/files'
+import { loadCertificates, type PkiFileReader } from '../../api/pki/files'
 import { defaultClusterToken, parseInitialCluster } from '../../control-plane/etcd/initial-cluster'
 import { type EtcdOptions, etcdServer } from '../../control-plane/etcd/server'
 import type { ServerTls } from '../../control-plane/etcd/tls'
@@ -17,7 +17,7 @@ import { type ComponentFactory, failingProcess } from './command'
 import { loadFlaggedKeyPair } from './etcd-client-flags'
 import { openDataDirectory } from './etcd-data-directory'
 import { flagConflict } from './etcd-flag-conflicts'
-import { type Flags, parseFlags } from './flags'
+import { type ComponentFlags, parseFlags } from './flags'
 import { etcdFlags } from './manifests'
 import { installedAt, installedCertificates } from './pki'
 import { checkRequiredFiles } from './required-files'
@@ -64,7 +64,7 @@ export function etcdComponent({ spec, writes }: EtcdDeps): ComponentFactory {
   }
 }
 
-function optionsOf(flags: Flags): EtcdOptions {
+function optionsOf(flags: ComponentFlags): EtcdOptions {
   const name = flags.text('name') ?? 'default'
   const peerUrls = (flags.text('initial-advertise-peer-urls') ?? defaultPeerUrl).split(',')
   const cluster = flags.text('initial-cluster') ?? peerUrls.map((url) => `${name}=${url}`).join()
@@ -92,7 +92,7 @@ function optionsOf(flags: Flags): EtcdOptions {
 }
 
 /** etcd's `Config.Validate`. Undefined if the flags are valid. */
-function validateFlags(flags: Flags): string | undefined {
+function validateFlags(flags: ComponentFlags): string | undefined {
   const state = flags.text('initial-cluster-state') ?? 'new'
   const heartbeat = flags.number('heartbeat-interval') ?? 100
   const election = flags.number('election-timeout') ?? 1_000
@@ -107,9 +107,9 @@ function validateFlags(flags: Flags): string | undefined {
 
 /** Loads the TLS settings of a port. Returns Go's error, or undefined for plain HTTP. */
 function loadTls(
-  flags: Flags,
+  flags: ComponentFlags,
   prefix: '' | 'peer-',
-  open: OpenFile,
+  open: PkiFileReader,
 ): ServerTls | string | undefined {
   const [certificateFile, keyFile, caFile] = ['cert', 'key', 'trusted-ca'].map((name) =>
     flags.text(`${prefix}${name}-file`),
@@ -124,7 +124,7 @@ function loadTls(
 }
 
 /** Returns etcd's error for a port without a certificate. Undefined unless it is to serve HTTPS. */
-function missingTlsError(flags: Flags, prefix: '' | 'peer-'): string | undefined {
+function missingTlsError(flags: ComponentFlags, prefix: '' | 'peer-'): string | undefined {
   const urls = flags.list(prefix ? 'listen-peer-urls' : 'listen-client-urls')
   const url = urls.find((one) => one.startsWith('https://'))
   if (url === undefined) return undefined

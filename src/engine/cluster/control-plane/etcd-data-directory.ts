@@ -10,7 +10,7 @@ import {
   walPath,
 } from '../../control-plane/etcd/data-files'
 import { type MemberData, readMemberData } from '../../control-plane/etcd/member-data'
-import type { DataDirectory, DataDirectoryContent } from '../../control-plane/etcd/server'
+import type { EtcdDirectory, DataDirectoryContent } from '../../control-plane/etcd/server'
 import type { Disk } from '../../sim/disk'
 import type { ProcessEnv } from '../../sim/process'
 import type { Bytes } from '../../std/bytes'
@@ -27,7 +27,7 @@ const sources = new WeakMap<FileNode, string>()
  * Opens the data directory at a path of the machine. If `path` is undefined, the directory is in
  * the container's own files, and is empty at every start.
  */
-export function openDataDirectory(env: ProcessEnv, path: string | undefined): DataDirectory {
+export function openDataDirectory(env: ProcessEnv, path: string | undefined): EtcdDirectory {
   if (path === undefined) return { read: () => ({ type: 'empty' }), link() {} }
   const files = machineFiles(env).for(root)
   files.umask = 0o077

@@ -1,5 +1,5 @@
 // The flags that etcd refuses together: `SetFeatureGatesFromExperimentalFlags` and `Config.Validate`.
-import { type Flags, parseBoolean } from './flags'
+import { type ComponentFlags, parseBoolean } from './flags'
 
 /** The deprecated `--experimental-…` flags that became feature gates. The others lost the prefix. */
 const gatesByFlag: { readonly [flag: string]: string } = {
@@ -13,7 +13,7 @@ const gatesByFlag: { readonly [flag: string]: string } = {
 const bootstrapFlags = ['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv']
 
 /** Returns etcd's error for two flags that exclude each other. Undefined if there are none. */
-export function flagConflict(flags: Flags): string | undefined {
+export function flagConflict(flags: ComponentFlags): string | undefined {
   const given = new Map(flags.all)
   for (const [name, value] of given) {
     const gate = flags

@@ -10,7 +10,7 @@ const repeatableFlags = optionNames(`api-audiences controllers disable-admission
   service-account-key-file`)
 
 /** The parsed command-line flags of a component. */
-export class Flags {
+export class ComponentFlags {
   readonly #values: ReadonlyMap<string, string>
   readonly #read = new Set<string>()
 
@@ -53,7 +53,7 @@ export class Flags {
 }
 
 export type ParsedFlags =
-  { readonly ok: true; readonly flags: Flags } | { readonly ok: false; readonly error: string }
+  { readonly ok: true; readonly flags: ComponentFlags } | { readonly ok: false; readonly error: string }
 
 const common = [
   ['v', 'integer'],
@@ -121,7 +121,7 @@ export function parseFlags(program: string, args: readonly string[]): ParsedFlag
     const list = operands.map(goQuote).join(' ')
     return fail(`"${program}" does not take any arguments, got [${list}]`)
   }
-  return { ok: true, flags: new Flags(values) }
+  return { ok: true, flags: new ComponentFlags(values) }
 }
 
 const booleans = /^(1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/

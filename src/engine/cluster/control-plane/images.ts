@@ -16,9 +16,9 @@ export const componentImages = {
   coredns: 'registry.k8s.io/coredns/coredns',
 } as const
 
-export type ComponentName = keyof typeof componentImages
+export type ImageComponent = keyof typeof componentImages
 /** The components that run on masters only. */
-export type MasterComponent = Exclude<ComponentName, 'kube-proxy' | 'coredns'>
+export type MasterComponent = Exclude<ImageComponent, 'kube-proxy' | 'coredns'>
 
 /**
  * A master's components, in start order. The cloud-controller-manager is included only in a cloud.
@@ -28,7 +28,7 @@ export function masterComponentNames(hasCloud: boolean): readonly MasterComponen
   return hasCloud ? [...core, 'cloud-controller-manager'] : core
 }
 
-export function componentImage(name: ComponentName, version = initialVersion): string {
+export function componentImage(name: ImageComponent, version = initialVersion): string {
   return `${componentImages[name]}:${otherTags[name] ?? version}`
 }
 
@@ -49,7 +49,7 @@ export function releaseImages(version: string): readonly string[] {
 
 /** The images that a node has before its first boot, as after `kubeadm config images pull`. */
 export function preloadedImages(isMaster: boolean, hasCloud: boolean): string[] {
-  const masterOnly: readonly ComponentName[] = isMaster
+  const masterOnly: readonly ImageComponent[] = isMaster
     ? [...masterComponentNames(hasCloud), 'coredns']
     : []
   return [...masterOnly, 'kube-proxy' as const]

@@ -1,7 +1,7 @@
 // The certificates, keys and kubeconfigs that kubeadm created when it installed a cluster.
 
 import type { KeyPair } from '../../api/pki/certificate'
-import type { FileContent, OpenFile } from '../../api/pki/files'
+import type { FileContent, PkiFileReader } from '../../api/pki/files'
 import {
   type AuthorityName,
   adminKubeconfig,
@@ -15,7 +15,7 @@ import {
   kubeadmCertificates,
   kubeadmKubeconfigs,
 } from '../../api/pki/kubeadm'
-import { Kubeconfig } from '../../api/pki/kubeconfig'
+import { EmbeddedKubeconfig } from '../../api/pki/kubeconfig'
 import { fixedKeys, PublicKeyFile } from '../../api/pki/private-key'
 import { installerOf } from '../../lab/spec/installers'
 import type { ClusterSpec } from '../../lab/spec/spec'
@@ -55,17 +55,17 @@ export function installedKubeconfig(
   spec: ClusterSpec,
   entry: KubeadmKubeconfig,
   machine: NamedAddress,
-): Kubeconfig {
+): EmbeddedKubeconfig {
   const options = { ca: installedAuthority(spec), now: installedAt(spec) }
   return issueKubeconfig(entry, certificateHost(machine, installedNetworking(spec)), options)
 }
 
 /** The user's copy of admin.conf, with the names that the cluster's installer gives its entries. */
-export function userKubeconfig(spec: ClusterSpec, master: NamedAddress): Kubeconfig {
+export function userKubeconfig(spec: ClusterSpec, master: NamedAddress): EmbeddedKubeconfig {
   const admin = installedKubeconfig(spec, adminKubeconfig, master)
   const name = installerOf(spec)?.contextName?.(spec)
   if (!name) return admin
-  return new Kubeconfig({ ...admin.fields, clusterName: name, contextName: name, user: name })
+  return new EmbeddedKubeconfig({ ...admin.fields, clusterName: name, contextName: name, user: name })
 }
 
 /**
@@ -109,6 +109,6 @@ export function masterPki(spec: ClusterSpec, master: number): PkiFiles {
 
 /** Opens files by their absolute path, for a component that doesn't run in a container. */
 export const openIn =
-  (files: PkiFiles): OpenFile =>
+  (files: PkiFiles): PkiFileReader =>
   (path) =>
     files.get(path.replace('/etc/kubernetes/', ''))

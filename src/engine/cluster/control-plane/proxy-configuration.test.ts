@@ -3,13 +3,13 @@ import { unreadOptions } from '../../../testing/rules/option-reads'
 import { defaultSpec } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { installedNetworking } from '../addresses'
-import { type Flags, parseFlags } from './flags'
+import { type ComponentFlags, parseFlags } from './flags'
 import { proxyConfiguration } from './proxy-add-on'
 import { proxyFieldSupport, proxySettings } from './proxy-configuration'
 
 const defaultConfig = proxyConfiguration(installedNetworking(defaultSpec)).data['config.conf']
 
-const flags = (...args: readonly string[]): Flags => {
+const flags = (...args: readonly string[]): ComponentFlags => {
   const parsed = parseFlags('kube-proxy', args)
   if (!parsed.ok) throw new Error(parsed.error)
   return parsed.flags

@@ -10,8 +10,8 @@ import { ipvsSchedulers } from '../../node/network/virtual-servers'
 import { parseGoDuration } from '../../std/go-duration'
 import { goQuote } from '../../std/go-text'
 import { parseYaml } from '../../std/yaml-text'
-import type { ReadFile } from './command'
-import type { Flags } from './flags'
+import type { FileReader } from './command'
+import type { ComponentFlags } from './flags'
 import { commandFailed, type StartupFailure } from './startup-failure'
 
 type Fields = { readonly [name: string]: unknown }
@@ -36,7 +36,7 @@ const textOf = (value: unknown): string => (typeof value === 'string' ? value : 
  * Reads and validates kube-proxy's settings from its KubeProxyConfiguration file, or from its flags
  * if it has no --config.
  */
-export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | StartupFailure {
+export function proxySettings(flags: ComponentFlags, read: FileReader): ProxySettings | StartupFailure {
   const path = flags.text('config')
   if (!path) return settingsOf(fieldsOfFlags(flags))
   const text = read(path)
@@ -76,7 +76,7 @@ function nonZeroPaths(fields: Fields, prefix = ''): string[] {
 }
 
 /** Converts kube-proxy's flags to the equivalent fields of its configuration file. */
-function fieldsOfFlags(flags: Flags): Fields {
+function fieldsOfFlags(flags: ComponentFlags): Fields {
   const addresses = flags.list('nodeport-addresses')
   const period = (mode: string) => ({ minSyncPeriod: flags.text(`${mode}-min-sync-period`) })
   const isLocal = flags.text('iptables-localhost-nodeports')

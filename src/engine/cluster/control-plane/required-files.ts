@@ -1,4 +1,4 @@
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 import { commandFailed, etcdUnreachable, type StartupFailure } from './startup-failure'
 
 /** The prefixes that components log before the path of a missing file. */
@@ -40,7 +40,7 @@ const notFound = 'no such file or directory'
  */
 export function checkRequiredFiles(
   program: string,
-  flags: Flags,
+  flags: ComponentFlags,
   exists: (path: string) => boolean,
 ): StartupFailure | undefined {
   const firstMissing = (names: readonly string[]) =>

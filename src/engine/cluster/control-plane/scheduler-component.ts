@@ -1,7 +1,7 @@
 // Creates kube-scheduler from its flags and its configuration file.
 
 import { ignoredOptions } from '../../api/machinery/not-simulated'
-import type { OpenFile } from '../../api/pki/files'
+import type { PkiFileReader } from '../../api/pki/files'
 import { healthPorts } from '../../client/healthz'
 import type { LoadedConfiguration } from '../../control-plane/scheduler/configuration/configuration'
 import {
@@ -16,7 +16,7 @@ import { apiServerOf } from '../addresses'
 import { clientLimit } from './client-limit'
 import { type ComponentFactory, withModule } from './command'
 import { loadClientConfig, loadInClusterConfig } from './credentials'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 import { withHealth } from './secure-serving'
 import { commandFailed } from './startup-failure'
 
@@ -56,7 +56,7 @@ export function schedulerComponent(host: SchedulerHost): ComponentFactory {
   }
 }
 
-function electionFlags(flags: Flags) {
+function electionFlags(flags: ComponentFlags) {
   return {
     leaseDuration: flags.text('leader-elect-lease-duration'),
     renewDeadline: flags.text('leader-elect-renew-deadline'),
@@ -70,7 +70,7 @@ function electionFlags(flags: Flags) {
 function createScheduler(
   { spec, machineIp, pod }: SchedulerHost,
   { clientConnection = {}, unsimulated = [], ...settings }: LoadedConfiguration,
-  open: OpenFile,
+  open: PkiFileReader,
 ): ReturnType<ComponentFactory> {
   const { kubeconfig, qps, burst } = clientConnection
   const config = kubeconfig

@@ -17,7 +17,7 @@ import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { refusedGap } from '../../std/gap'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { failingProcess } from './command'
-import type { Flags } from './flags'
+import type { ComponentFlags } from './flags'
 import { commandFailed } from './startup-failure'
 
 export const httpsRequired = {
@@ -50,7 +50,7 @@ export const listenFailure = (endpoint: string, error: string): ProcessFactory =
 
 /** Makes a scheduler or a controller manager serve its health checks, unless its port is 0. */
 export function withHealth(
-  flags: Flags,
+  flags: ComponentFlags,
   defaultPort: number,
   program: ProcessFactory,
 ): ProcessFactory {

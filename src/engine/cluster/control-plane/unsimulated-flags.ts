@@ -4,7 +4,7 @@ import { reportNotice } from '../../sim/notices'
 import type { ProcessEnv } from '../../sim/process'
 import { unsimulatedControllers } from './controller-flags'
 import { flagSupport } from './flag-support'
-import { type Flags, parseBoolean } from './flags'
+import { type ComponentFlags, parseBoolean } from './flags'
 
 type Self = Pick<ProcessEnv['self'], 'ip' | 'machine'>
 
@@ -30,7 +30,7 @@ export const assumedFlags: { readonly [program: string]: string } = {
 }
 
 /** Returns the given flags that have no effect, with their dashes. */
-export function unsimulatedFlags(program: string, flags: Flags, self?: Self): readonly string[] {
+export function unsimulatedFlags(program: string, flags: ComponentFlags, self?: Self): readonly string[] {
   const table = flagSupport[program]
   const entries = optionEntries(
     (table?.ignored ?? `${common} ${redundantFlags[program] ?? ''}`)
@@ -50,13 +50,13 @@ export function unsimulatedFlags(program: string, flags: Flags, self?: Self): re
 }
 
 /** The entries of `--runtime-config` that differ from the default, which serves only stable APIs. */
-function changedApis(flags: Flags): readonly string[] {
+function changedApis(flags: ComponentFlags): readonly string[] {
   const defaultEntry = /(\bv\d+|^api\/ga)(=true)?$|(alpha|beta)\d*=false$/
   return flags.list('runtime-config').filter((entry) => !defaultEntry.test(entry))
 }
 
 /** Call this after the component has read its flags. */
-export function reportUnsimulatedFlags(env: ProcessEnv, program: string, flags: Flags): void {
+export function reportUnsimulatedFlags(env: ProcessEnv, program: string, flags: ComponentFlags): void {
   const removed = optionNames(assumedFlags[program]).filter((name) => !flags.text(name))
   const gap = ignoredOptions([
     ...unsimulatedFlags(program, flags, env.self),

@@ -5,7 +5,7 @@ import { checksByType, type ParsedCommand } from '../../lab/commands/parse-comma
 
 export type CommandType = LabCommand['type']
 
-export interface Field {
+export interface LabArgument {
   readonly name: string
   readonly flag: string
   readonly check: Check
@@ -16,7 +16,7 @@ export interface Field {
 /** Reduces `perSecond`, `per-second` and `PerSecond` to one spelling. */
 export const normalizeName = (name: string): string => name.replaceAll('-', '').toLowerCase()
 
-export function fieldsOf(type: CommandType): readonly Field[] {
+export function fieldsOf(type: CommandType): readonly LabArgument[] {
   return Object.entries(checksByType[type]).map(([name, check]) => ({
     name,
     flag: `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
@@ -27,7 +27,7 @@ export function fieldsOf(type: CommandType): readonly Field[] {
 }
 
 /** The fields that may be given without their flag, in order: the required ones, or the only one. */
-export function operandsOf(fields: readonly Field[]): readonly Field[] {
+export function operandsOf(fields: readonly LabArgument[]): readonly LabArgument[] {
   return fields.length === 1 ? fields : fields.filter(({ isRequired }) => isRequired)
 }
 
@@ -53,11 +53,11 @@ export function parseArguments(type: CommandType, args: readonly string[]): Pars
 
 /** Returns the texts that were given for each field, or an error message. */
 function collectValues(
-  fields: readonly Field[],
+  fields: readonly LabArgument[],
   args: readonly string[],
-): ReadonlyMap<Field, readonly string[]> | string {
-  const given = new Map<Field, string[]>()
-  const add = (field: Field, text: string) => given.set(field, [...(given.get(field) ?? []), text])
+): ReadonlyMap<LabArgument, readonly string[]> | string {
+  const given = new Map<LabArgument, string[]>()
+  const add = (field: LabArgument, text: string) => given.set(field, [...(given.get(field) ?? []), text])
   const operands: string[] = []
   const rest = [...args]
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {

@@ -1,6 +1,6 @@
 // The subcommands, help and Tab completion of the `lab` program, derived from the lab commands.
 import { checksByType } from '../../lab/commands/parse-command'
-import { type CommandType, type Field, fieldsOf, normalizeName, operandsOf } from './arguments'
+import { type CommandType, type LabArgument, fieldsOf, normalizeName, operandsOf } from './arguments'
 
 const useClock = 'a script can\'t control the clock; to let cluster time pass, use "sleep 30"'
 const onlyCopy = 'only the copy of a real cluster needs it'
@@ -33,7 +33,7 @@ const offeredTypes = allTypes.filter((type) => !refusals[type])
 export const typeNamed = (name: string): CommandType | undefined =>
   allTypes.find((type) => normalizeName(type) === normalizeName(name))
 
-function usageOfField(field: Field, index: number): string {
+function usageOfField(field: LabArgument, index: number): string {
   const { name, flag, check, isRequired, isBoolean } = field
   if (name === 'machine' && index === 0) return 'MACHINE'
   const usage = isBoolean ? flag : `${flag} ${check.choices?.join('|') ?? '…'}`

@@ -1,5 +1,5 @@
 import { fromJson } from '../../api/cel/json-values'
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { fail, type Value } from '../../api/cel/values'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { KeyValue } from '../../control-plane/etcd/rpc'
@@ -7,7 +7,7 @@ import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
 import { sourceText } from '../../lab/diagnosis/text'
 import type { CheckSources } from '../../lab/lesson-checks/functions'
 import { parseGetArguments } from '../../lab/lesson-checks/get-arguments'
-import type { History } from '../../lab/lesson-checks/history'
+import type { CheckHistory } from '../../lab/lesson-checks/history'
 import { labValue, type ReplayableState } from '../../lab/lesson-checks/lab-value'
 import { type FindImage, meaningOf } from '../../lab/lesson-checks/meaning'
 import type { QueryName } from '../../lab/lesson-checks/queries'
@@ -40,7 +40,7 @@ export interface StepStart {
   /** Undefined unless a check of the step calls `machineDamage`. */
   readonly machineDamage: (() => object[]) | undefined
   /** The history functions in the step's checks, by their syntax trees. Inner calls come first. */
-  readonly histories: Map<string, History>
+  readonly histories: Map<string, CheckHistory>
 }
 
 export interface SourceCluster extends FileHosts {
@@ -65,7 +65,7 @@ const writeSamplesMax = 200
 export class ClusterSources implements CheckSources {
   readonly #options: SourceOptions
   readonly #cache: ResultCache
-  readonly #histories: History[] = []
+  readonly #histories: CheckHistory[] = []
   /** The member that objects are read from. Undefined if none runs. */
   #member: EtcdMember | undefined
   #revision = 0
@@ -90,7 +90,7 @@ export class ClusterSources implements CheckSources {
   }
 
   /** A step's histories must be tracked before its first refresh. `lab eval` can then read them. */
-  track(key: string, history: History): History {
+  track(key: string, history: CheckHistory): CheckHistory {
     const histories = this.#options.start?.histories
     if (!histories) return history
     const tracked = histories.get(key)
@@ -109,7 +109,7 @@ export class ClusterSources implements CheckSources {
     return this.#now!().lab
   }
 
-  query(name: QueryName, args: readonly string[], meter: Meter): Value {
+  query(name: QueryName, args: readonly string[], meter: CostMeter): Value {
     const { cluster, start } = this.#options
     const [first = '', second = '', port] = args
     const call = JSON.stringify([name, args])

@@ -1,5 +1,5 @@
 // Answers a check's `connection` and `connectsLike` with the nodes' evaluator of NetworkPolicies.
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { fail } from '../../api/cel/values'
 import type { ContainerPort } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
@@ -14,7 +14,7 @@ import {
   type Direction,
   evaluatePolicies,
   type PodIdentity,
-  type Policy,
+  type CompiledPolicy,
   type PolicyPort,
   policyOf,
 } from '../../api/networking/network-policies'
@@ -40,13 +40,13 @@ interface End {
   readonly ports?: readonly ContainerPort[]
 }
 
-type Rules = NonNullable<Policy[Direction]>
+type Rules = NonNullable<CompiledPolicy[Direction]>
 
 /** Evaluates every pair of present and future pods, at every address that they may get. */
 export function evaluateConnection(
   request: ConnectionRequest,
   list: ListKeys,
-  meter: Meter,
+  meter: CostMeter,
 ): 'allowed' | 'denied' | 'mixed' {
   const policies = objectsOf<NetworkPolicy>('networkpolicies -A', list).map(policyOf)
   const rules = policies.flatMap(({ ingress = [], egress = [] }) => [...ingress, ...egress])
@@ -88,7 +88,7 @@ export function evaluateConnection(
 export function connectsLike(
   model: { namespace: string; specs: readonly NetworkPolicy['spec'][]; podCidr: string },
   list: ListKeys,
-  meter: Meter,
+  meter: CostMeter,
 ): boolean {
   const { namespace, specs, podCidr } = model
   const wanted = specs.map((spec) => policyOf({ metadata: { namespace }, spec } as NetworkPolicy))

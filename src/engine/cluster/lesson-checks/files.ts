@@ -1,7 +1,7 @@
 // Answers a check's `file` and `snapshot`. It never wakes an idle container or builds a lazy mount,
 // because either could change the run.
 import { fromJson } from '../../api/cel/json-values'
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { fail, type Value } from '../../api/cel/values'
 import type { Pod } from '../../api/generated/core-v1'
 import { formatTime } from '../../api/machinery/time'
@@ -19,7 +19,7 @@ import { FileTree } from '../../userland/files/tree'
 import { root } from '../../userland/files/user'
 import { runtimeOf, runtimeUidOf } from '../observe/inspection'
 import { markUsed } from '../workstation/uploads'
-import type { Workload } from './workloads'
+import type { CheckedWorkload } from './workloads'
 
 export interface FileHosts {
   readonly sim: Simulation
@@ -37,7 +37,7 @@ const refuseGenerated = (path: string): never =>
 export function findFile(
   [place = '', path]: readonly string[],
   hosts: FileHosts,
-  findWorkloads: (args: string) => readonly Workload[],
+  findWorkloads: (args: string) => readonly CheckedWorkload[],
 ): FileNode | undefined {
   if (path === undefined) return nodeAt(hosts.homeDirectory, place.replace(/^~\//, ''))
   if (!path.startsWith('/')) fail(`the path "${path}" must begin with a slash`)
@@ -78,7 +78,7 @@ function findInContainer(
 /** Answers a check's `printenv`: a variable's distinct values, with null for a pod that lacks it. */
 export function readVariable(
   sim: Simulation,
-  workloads: readonly Workload[],
+  workloads: readonly CheckedWorkload[],
   variable: string,
 ): Value {
   const valuesIn = (pod: Pod) => {
@@ -123,7 +123,7 @@ const snapshotCache = new WeakMap<FileNode, { readonly content: Bytes; readonly 
 export function decodeFile(
   format: 'file' | 'snapshot',
   node: FileNode | undefined,
-  meter: Meter,
+  meter: CostMeter,
 ): Value {
   if (format === 'file' && node?.type === 'folder') return [...node.entries.keys()].sort()
   if (node?.type !== 'file') return null

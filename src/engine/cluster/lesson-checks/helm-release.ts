@@ -1,5 +1,5 @@
 // Answers a check's `release` from Helm's Secrets, without loading Helm.
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { fail } from '../../api/cel/values'
 import type { Secret } from '../../api/generated/core-v1'
 import { parseNamespaced } from '../../lab/lesson-checks/queries'
@@ -18,7 +18,7 @@ interface ReleaseRecord {
 }
 
 /** Returns a summary of a release's latest revision. Null if there is no such release. */
-export function readRelease(text: string, list: ListKeys, meter: Meter): object | null {
+export function readRelease(text: string, list: ListKeys, meter: CostMeter): object | null {
   const { name, namespace } = parseNamespaced(text)
   const args = `secrets -n ${namespace} -l owner=helm,name=${name} --sort-by=.metadata.labels.version`
   const secret = objectsOf<Secret>(args, list).at(-1)

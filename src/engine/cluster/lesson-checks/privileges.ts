@@ -1,5 +1,5 @@
 // Answers a check's `newPrivileges` with the checks of Pod Security admission.
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { defaultCapabilities } from '../../api/kinds/admission/plugins/pod-security/baseline-rules'
 import { extractPod } from '../../api/kinds/admission/plugins/pod-security/pod-security'
 import { securityViolations } from '../../api/kinds/admission/plugins/pod-security/policy'
@@ -26,7 +26,7 @@ const podCost = 20
 export function listNewPrivileges(
   old: ListKeys,
   list: ListKeys,
-  meter: Meter,
+  meter: CostMeter,
 ): (ObjectName & SecurityViolation)[] {
   const atStart = groupBy([...groupByOwner(old)], ([owner]) => keyOf(owner))
   const policy = lazy(() => readPolicy(old))

@@ -1,4 +1,4 @@
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { ErrorValue } from '../../api/cel/values'
 import type { ListKeys } from './stored-resources'
 
@@ -23,7 +23,7 @@ export class ResultCache {
   }
 
   /** Charges the meter for the keys that `compute` reads. */
-  get<T>(call: string, meter: Meter, compute: (list: ListKeys) => T): T {
+  get<T>(call: string, meter: CostMeter, compute: (list: ListKeys) => T): T {
     if (!this.#results.has(call)) {
       if (this.#results.size >= resultsMax) this.clear()
       const list: ListKeys = (prefix) => {

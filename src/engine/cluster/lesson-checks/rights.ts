@@ -1,14 +1,14 @@
 // Answers a check's `can` and `newRights` with the API server's RBAC authorizer.
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { fail } from '../../api/cel/values'
 import type { PolicyRule } from '../../api/generated/rbac-v1'
-import { pathAccess, privilegedGroup, resourceAccess, type User } from '../../api/rbac/access'
+import { pathAccess, privilegedGroup, resourceAccess, type UserInfo } from '../../api/rbac/access'
 import { countPermissions, permissionsMax, uncoveredRules } from '../../api/rbac/coverage'
 import {
   authorizeByPolicy,
   type Binding,
   type Grant,
-  type Policy,
+  type RbacPolicy,
   policyOf,
   roleOf,
   rulesOf,
@@ -23,11 +23,11 @@ type Right = {
   readonly [field in 'subject' | 'namespace' | 'verb' | 'group' | 'resource' | 'name']: string
 }
 
-export const readPolicy = (list: ListKeys): Policy =>
+export const readPolicy = (list: ListKeys): RbacPolicy =>
   policyOf(objectsOf('roles,clusterroles,rolebindings,clusterrolebindings -A', list))
 
 /** Returns a user with the groups that authentication adds. */
-function userNamed(user: string): User {
+function userNamed(user: string): UserInfo {
   const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(user) ?? []
   if (namespace && name) return serviceAccountUser(namespace, name)
   return { user, groups: [`system:${user === 'system:anonymous' ? 'un' : ''}authenticated`] }
@@ -57,7 +57,7 @@ export function isAllowed(text: string, list: ListKeys): boolean {
 }
 
 /** Returns a binding's subject as a user. A group stands for a member without other rights. */
-function userOf(grant: Grant): User {
+function userOf(grant: Grant): UserInfo {
   const { kind, name } = grant.subject
   if (kind === 'ServiceAccount') return serviceAccountUser(subjectNamespace(grant), name)
   if (kind === 'User') return userNamed(name)
@@ -69,7 +69,7 @@ function userOf(grant: Grant): User {
 export function permissionsBeyond(
   held: readonly PolicyRule[],
   wanted: readonly PolicyRule[],
-  meter: Meter,
+  meter: CostMeter,
 ): readonly PolicyRule[] {
   const known = new Set(held)
   const added = wanted.filter((rule) => !known.has(rule))
@@ -80,7 +80,7 @@ export function permissionsBeyond(
 }
 
 /** Lists each permission that a subject has now, and didn't have at the start. */
-export function listNewRights(old: ListKeys, list: ListKeys, meter: Meter): readonly Right[] {
+export function listNewRights(old: ListKeys, list: ListKeys, meter: CostMeter): readonly Right[] {
   const [before, after] = [readPolicy(old), readPolicy(list)]
   const rights = new Map<string, Right>()
   for (const binding of objectsOf<Binding>('clusterrolebindings,rolebindings -A', list)) {

@@ -3,7 +3,7 @@ import { fail } from '../../api/cel/values'
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { API_GROUPS, type ApiGroup, discoveryResponse } from '../../api/machinery/discovery'
 import {
-  type ApiResource,
+  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   findResource,
@@ -21,7 +21,7 @@ export type ListKeys = (prefix: string) => readonly KeyValue[]
 
 const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
 
-function discover(groups: readonly ApiGroup[]): readonly ApiResource[] {
+function discover(groups: readonly ApiGroup[]): readonly ResourceVersionInfo[] {
   return ['/api', '/apis'].flatMap((path) => {
     const request = { path, groups, accept: discoveryMediaType, serverAddress: '' }
     return resourcesOf(discoveryResponse(request)?.body as Discovery)
@@ -29,7 +29,7 @@ function discover(groups: readonly ApiGroup[]): readonly ApiResource[] {
 }
 
 /** Undefined until the first check reads an object. */
-let builtIns: readonly ApiResource[] | undefined
+let builtIns: readonly ResourceVersionInfo[] | undefined
 
 /** Resolves a type such as `po`, `deployments.apps` or `all`. Throws an `ErrorValue` if it can't. */
 export function resolveType(type: string, list: ListKeys): readonly ServedResource[] {

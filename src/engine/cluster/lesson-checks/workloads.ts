@@ -15,7 +15,7 @@ import { groupBy } from '../../std/group-by'
 import { listObjects, nameOf, type ObjectName, objectsOf } from './get-objects'
 import type { ListKeys } from './stored-resources'
 
-export interface Workload extends ObjectName {
+export interface CheckedWorkload extends ObjectName {
   /** The pod template, or the bare pod itself. */
   readonly template: PodParts
   /** The selected pods that have neither ended nor been deleted. */
@@ -45,7 +45,7 @@ export const isActivePod = (object: KubeObject): object is Pod =>
   object.kind === 'Pod' && isPodActive(object as Pod)
 
 /** Finds the workloads of pods, controllers and Services. Throws if none, so `all()` can't hold. */
-export function findWorkloads(args: GetArguments, list: ListKeys): readonly Workload[] {
+export function findWorkloads(args: GetArguments, list: ListKeys): readonly CheckedWorkload[] {
   const selected = listObjects(args, list)
   const uids = new Set(selected.map(({ metadata }) => metadata.uid))
   const services = selected.filter(({ kind }) => kind === 'Service') as Service[]
@@ -106,7 +106,7 @@ function isRolledOut(owner: KubeObject): boolean {
 
 /** Whether traffic to a URL runs, and the workloads' pods answered each recent request with 2xx. */
 export function servesTraffic(
-  workloads: readonly Workload[],
+  workloads: readonly CheckedWorkload[],
   url: string,
   traffic: readonly TrafficState[] = [],
 ): boolean {

@@ -3,7 +3,7 @@
 import { celModule } from '../../api/cel/cel-module'
 import { isBuiltIn } from '../../api/kinds/admission/all-plugins'
 import { parseRange } from '../../api/networking/address-range'
-import { loadCertificates, type OpenFile } from '../../api/pki/files'
+import { loadCertificates, type PkiFileReader } from '../../api/pki/files'
 import { healthPorts } from '../../client/healthz'
 import type { RequestLog } from '../../control-plane/apiserver/request-log'
 import type { ApiServerOptions } from '../../control-plane/apiserver/server'
@@ -34,7 +34,7 @@ import {
 import { parseEncryptionConfiguration } from '../control-plane/encryption-configuration'
 import { loadEtcdClient } from '../control-plane/etcd-client-flags'
 import { etcdComponent, etcdUnit } from '../control-plane/etcd-component'
-import type { Flags } from '../control-plane/flags'
+import type { ComponentFlags } from '../control-plane/flags'
 import type { MasterComponent } from '../control-plane/images'
 import { schedulerComponent } from '../control-plane/scheduler-component'
 import { withHealth } from '../control-plane/secure-serving'
@@ -100,9 +100,9 @@ export function masterComponents(
 
 /** The factory of a component that is a client of the API server. */
 type ClientFactory = (
-  flags: Flags,
+  flags: ComponentFlags,
   config: ClientConfig,
-  open: OpenFile,
+  open: PkiFileReader,
 ) => ReturnType<ComponentFactory>
 
 /** Loads the kubeconfig that `--kubeconfig` names, or on a hosted master `file`, for a component. */

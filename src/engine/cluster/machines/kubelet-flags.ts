@@ -2,10 +2,10 @@
 import type { Taint } from '../../api/generated/core-v1'
 import { isKubeletLabel } from '../../api/machinery/kubelet-labels'
 import { optionNames } from '../../api/machinery/not-simulated'
-import type { CommandLine } from '../../node/kubelet/command'
+import type { KubeletFlags } from '../../node/kubelet/command'
 import { flagDefaults, type KubeletConfiguration } from '../../node/kubelet/configuration'
 import { withParseCache } from '../../node/kubelet/parse-cache'
-import { type Flags, parseFlags } from '../control-plane/flags'
+import { type ComponentFlags, parseFlags } from '../control-plane/flags'
 import { unsimulatedFlags } from '../control-plane/unsimulated-flags'
 
 /** The flags that override a field, as `flag=field`, or as `flag` if the field is its camel case. */
@@ -34,7 +34,7 @@ function parseTaint(text: string): Taint {
 }
 
 /** Reads a flag as the type of its field. */
-function readFlag(flags: Flags, flag: string, field: keyof KubeletConfiguration): unknown {
+function readFlag(flags: ComponentFlags, flag: string, field: keyof KubeletConfiguration): unknown {
   const fallback = flagDefaults[field]
   if (field === 'registerWithTaints') return flags.list(flag).map(parseTaint)
   if (Array.isArray(fallback)) return flags.list(flag)
@@ -44,7 +44,7 @@ function readFlag(flags: Flags, flag: string, field: keyof KubeletConfiguration)
 }
 
 /** Returns the fields of the configuration that flags override. */
-function overridesOf(flags: Flags): Partial<KubeletConfiguration> {
+function overridesOf(flags: ComponentFlags): Partial<KubeletConfiguration> {
   const fields = fieldFlags.flatMap((entry) => {
     const [flag = '', field = camelCase(flag)] = entry.split('=')
     if (flags.text(flag) === undefined) return []
@@ -54,7 +54,7 @@ function overridesOf(flags: Flags): Partial<KubeletConfiguration> {
 }
 
 /** Parses the kubelet's arguments, one on each line. Returns its error message if one is invalid. */
-export const parseCommandLine = withParseCache((lines): CommandLine | string => {
+export const parseCommandLine = withParseCache((lines): KubeletFlags | string => {
   const parsed = parseFlags('kubelet', lines.match(/.+/g) ?? [])
   if (!parsed.ok) return `failed to parse kubelet flag: ${parsed.error}`
   const { flags } = parsed

@@ -78,7 +78,7 @@ import {
   etcdEnvironmentFile,
   etcdUnit,
 } from '../control-plane/etcd-component'
-import { Flags } from '../control-plane/flags'
+import { ComponentFlags } from '../control-plane/flags'
 import {
   componentImages,
   type MasterComponent,
@@ -97,7 +97,7 @@ import type { LabHost } from '../lab-program/lab-program'
 import { inPodNetwork } from '../pod-egress'
 import { registerMetricsApiUnits } from '../register-metrics-api'
 import type { Registries } from '../registries'
-import type { Storage } from '../storage'
+import type { ClusterStorage } from '../storage'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import type { UserActions } from '../user-actions/user-actions'
 import type { Laptop } from '../workstation/laptop'
@@ -187,7 +187,7 @@ export interface MachineDeps extends ControlPlaneOptions {
   readonly lab: LabHost
   readonly laptop: () => Laptop
   /** Undefined unless the cluster has the CSI driver. */
-  readonly storage: Storage | undefined
+  readonly storage: ClusterStorage | undefined
 }
 
 interface NodeSpec {
@@ -383,7 +383,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   const version = managedVersion(spec, upgraded.has(masterName(spec, master)))
   const components = Object.entries<ComponentFactory>(masterComponents(deps, master, version))
   if (hasAutoscaler(spec)) components.push(['cluster-autoscaler', autoscaler(apiServerOf(spec))])
-  const flags = new Flags(
+  const flags = new ComponentFlags(
     new Map([
       ['authorization-mode', 'Node,RBAC'],
       ['enable-admission-plugins', 'NodeRestriction'],

@@ -4,7 +4,7 @@ import { machinePids } from '../../node/runtime/resources/machine-pids'
 import { recordComponentGap } from '../../sim/notices'
 import type {
   NoteListener,
-  Process,
+  MachineProcess,
   ProcessEnv,
   ProcessFactory,
   ProcessHandle,
@@ -12,7 +12,7 @@ import type {
 import { type Micros, seconds } from '../../sim/time'
 import {
   describeExit,
-  Journal,
+  SystemdJournal,
   type JournalLine,
   type Systemd,
   systemdName,
@@ -24,7 +24,7 @@ import {
   isMasked,
   parseService,
   readUnitFiles,
-  type Service,
+  type SystemdService,
   type UnitFile,
 } from '../../terminal-tools/login/unit-files'
 import type { UserFiles } from '../../userland/files/file-system'
@@ -58,18 +58,18 @@ export function supervisor(units: readonly Unit[]): ProcessFactory {
 const filesOf = ({ unit, files }: UnitRecord) => files ?? installedUnitFiles(unit)
 
 /** Returns a unit's settings. Undefined for a part of the system, which has no unit file. */
-const serviceOf = (record: UnitRecord): Service | undefined =>
+const serviceOf = (record: UnitRecord): SystemdService | undefined =>
   record.unit.command === undefined ? undefined : parseService(filesOf(record))
 
-class Supervisor implements Process, Systemd {
-  readonly journal: Journal
+class Supervisor implements MachineProcess, Systemd {
+  readonly journal: SystemdJournal
   readonly #env: ProcessEnv
   readonly #units: readonly UnitRecord[]
   #stopping = false
 
   constructor(env: ProcessEnv, units: readonly Unit[]) {
     this.#env = env
-    this.journal = env.disk.durableObject('journal', () => new Journal())
+    this.journal = env.disk.durableObject('journal', () => new SystemdJournal())
     this.#units = units.map((unit) => ({
       unit,
       files: undefined,

@@ -4,7 +4,7 @@ import { advanceDigest } from '../../control-plane/etcd/mvcc/store'
 import type { KeyValue } from '../../control-plane/etcd/rpc'
 import { diagnose } from '../../explain/diagnosis/diagnose'
 import type { Facts, Machinery } from '../../explain/diagnosis/facts'
-import { ObjectStore } from '../../explain/diagnosis/object-store'
+import { IndexedObjects } from '../../explain/diagnosis/object-store'
 import { typeOf } from '../../explain/references/object-type'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -30,7 +30,7 @@ const steadyAgeMax = seconds(10)
 /** Diagnoses a simulated cluster. It only reads, so it never changes the run. */
 export class Diagnoser {
   readonly #sources: DiagnoserSources
-  #objects = new ObjectStore()
+  #objects = new IndexedObjects()
   /** The objects by their keys in etcd, because a deletion doesn't have the object. */
   readonly #byKey = new Map<string, KubeObject>()
   #revision = 0
@@ -102,7 +102,7 @@ export class Diagnoser {
       for (const { kv } of changes) this.#apply(kv)
       return
     }
-    this.#objects = new ObjectStore()
+    this.#objects = new IndexedObjects()
     this.#byKey.clear()
     for (const kv of member?.peek('/registry/') ?? []) this.#apply(kv)
   }

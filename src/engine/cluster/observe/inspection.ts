@@ -13,7 +13,7 @@ import type {
   InspectRequest,
   MachineInspection,
   PodInspection,
-  SchedulingDecision,
+  InspectedDecision,
 } from '../../lab/inspections/inspection'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Kubelet } from '../../node/kubelet/kubelet'
@@ -90,8 +90,8 @@ function inspectMachine(machine: Machine, inspectors: Inspectors): MachineInspec
 }
 
 /** The most recent decision about a pod (`namespace/name`) among all running schedulers. */
-function decisionAbout(sim: Simulation, pod: string): SchedulingDecision | undefined {
-  let latest: (DecisionReport & SchedulingDecision) | undefined
+function decisionAbout(sim: Simulation, pod: string): InspectedDecision | undefined {
+  let latest: (DecisionReport & InspectedDecision) | undefined
   for (const machine of sim.machines) {
     for (const { name } of machine.processes) {
       if (!name.startsWith('kube-scheduler')) continue

@@ -6,13 +6,13 @@ import type {
 } from '../../lab/inspections/configuration'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Kubelet } from '../../node/kubelet/kubelet'
-import type { Mount } from '../../node/runtime/cri'
+import type { ContainerMount } from '../../node/runtime/cri'
 import { tokenDirectory } from '../../node/runtime/mount-points'
 import type { Simulation } from '../../sim/simulation'
 import { locatePod, runtimeOf, runtimeUidOf, storedPod } from './inspection'
 import { programOf } from './programs'
 
-function configMounts(mounts: readonly Mount[] = []): readonly ConfigMount[] {
+function configMounts(mounts: readonly ContainerMount[] = []): readonly ConfigMount[] {
   return mounts.flatMap(({ path, subPath, configVolume }) => {
     if (!configVolume || path === tokenDirectory) return []
     const { files, directories = [] } = configVolume

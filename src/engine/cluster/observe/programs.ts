@@ -3,7 +3,7 @@ import type { Inspectors } from '../../control-plane/controllers/context'
 import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Machine } from '../../sim/machine'
-import type { Process } from '../../sim/process'
+import type { MachineProcess } from '../../sim/process'
 import type { Simulation } from '../../sim/simulation'
 import { masterNames } from '../addresses'
 
@@ -18,7 +18,7 @@ export function programOf<T>(machine: Machine | undefined, name: string): T | un
 
 /** Undefined unless the leader-elected component `name` is running on the machine. */
 export function electionOf(machine: Machine | undefined, name: string): ElectionState | undefined {
-  return programOf<Process>(machine, name)?.inspect?.() as ElectionState | undefined
+  return programOf<MachineProcess>(machine, name)?.inspect?.() as ElectionState | undefined
 }
 
 /** Returns the inspectors of the leading controller manager. Empty while there is no leader. */

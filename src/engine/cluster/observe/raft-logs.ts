@@ -4,7 +4,7 @@ import { isUsersWrite, type RequestLog } from '../../control-plane/apiserver/req
 import { proposalOf } from '../../control-plane/etcd/applier'
 import { listMemberDirectories } from '../../control-plane/etcd/member-data'
 import { Wal } from '../../control-plane/etcd/wal'
-import type { Entry } from '../../control-plane/raft'
+import type { RaftLogEntry } from '../../control-plane/raft'
 import type {
   RaftEntry,
   RaftInspection,
@@ -24,7 +24,7 @@ const writesMax = 6
 const rejectionShownFor = seconds(30)
 
 /** A member with its whole log. */
-type MemberLog = Omit<RaftMember, 'entries'> & { readonly log: readonly Entry[] }
+type MemberLog = Omit<RaftMember, 'entries'> & { readonly log: readonly RaftLogEntry[] }
 
 export function inspectRaft(
   sim: Simulation,
@@ -123,7 +123,7 @@ function findWrites(
       return server.trace.stage === 'etcd' && (!result?.code || result.code >= 500)
     })
     .slice(-writesMax)
-  const found = new Map<unknown, Entry | undefined>(
+  const found = new Map<unknown, RaftLogEntry | undefined>(
     sent.map(({ server }) => [server?.trace, undefined]),
   )
   // Committed entries are the same in all logs, so only one copy of them is searched.
@@ -153,7 +153,7 @@ function findWrites(
   })
 }
 
-function summarize(entry: Entry): RaftEntry {
+function summarize(entry: RaftLogEntry): RaftEntry {
   const request = proposalOf(entry)?.request
   const key = request?.type === 'txn' ? request.request.compare?.[0]?.key : undefined
   return { index: entry.index, term: entry.term, key: key ?? request?.type ?? '' }

@@ -8,7 +8,7 @@ import { workloadNameOf } from '../../lab/explanations/pod-names'
 import { hopText, policiesText, shortName } from '../../lab/traffic/hop-text'
 import { brokenHopOf, type Hop, hopsOfCall, type PolicyHop } from '../../lab/traffic/hops'
 import { serviceOfName } from '../../node/network/service-names'
-import { type Cause, unknownCause } from '../../sim/causes'
+import { type EventCause, unknownCause } from '../../sim/causes'
 import type { Simulation } from '../../sim/simulation'
 import { type DiagnosisObjects, podsOf } from './diagnosis'
 import { serviceRulesOf } from './request-observer'
@@ -16,7 +16,7 @@ import { serviceRulesOf } from './request-observer'
 export interface BrokenLink {
   /** A clause such as `orders can't reach db, whose only pod was on worker-2`. */
   readonly text: string
-  readonly cause: Cause
+  readonly cause: EventCause
 }
 
 /** Returns the hop at which a request first failed, with the hops of its call, that one included. */

@@ -19,7 +19,7 @@ import {
   type ServerHop,
   type ServiceHop,
 } from '../../lab/traffic/hops'
-import type { Target } from '../../node/network/target'
+import type { RequestTarget } from '../../node/network/target'
 import { parseUrl } from '../../node/network/url'
 import type { Simulation } from '../../sim/simulation'
 import { newestMember } from '../etcd-members'
@@ -107,7 +107,7 @@ export function diagnose(
 function diagnoseHop(
   failed: Hop,
   before: readonly Hop[],
-  target: Target,
+  target: RequestTarget,
   objects: DiagnosisObjects,
 ): Advice | undefined {
   if (failed.type === 'name') {
@@ -191,7 +191,7 @@ function externalAddresses({ spec, status }: Service): readonly string[] {
 /** Explains a request that matched none of kube-proxy's rules. */
 function diagnoseAddress(
   failed: Hop,
-  { host, address, port }: Target & { readonly address: string },
+  { host, address, port }: RequestTarget & { readonly address: string },
   objects: DiagnosisObjects,
 ): Advice | undefined {
   const services = objects.services()

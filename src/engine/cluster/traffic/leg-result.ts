@@ -3,13 +3,13 @@ import { isIpAddress } from '../../api/pki/extensions'
 import { type Hop, isFatal } from '../../lab/traffic/hops'
 import type { RequestOutcome, RequestResult, RequestRoute } from '../../lab/traffic/requests'
 import type { Leg } from '../../node/network/request-trace'
-import type { Target } from '../../node/network/target'
+import type { RequestTarget } from '../../node/network/target'
 import { outsideKeyword } from '../addresses'
 
 /** Finds the objects that a leg was meant for, where its hops don't name them. */
 export interface DestinationLookup {
   serviceNamed(host: string): { readonly key: string; readonly isHeadless: boolean } | undefined
-  serviceAt(target: Target): string | undefined
+  serviceAt(target: RequestTarget): string | undefined
   podAt(ip: string): string | undefined
   machineName(nameOrIp: string): string
   /** Undefined unless the leg passed a machine whose network can make it time out. */

@@ -22,7 +22,7 @@ export interface StreamPeriod {
 
 export const sendInterval = (perSecond: number): Micros => Math.round(seconds(1) / perSecond)
 
-export interface Sample {
+export interface RequestSample {
   readonly endedAt: Micros
   /** When the first leg of the request was sent. */
   readonly sentAt: Micros
@@ -33,7 +33,7 @@ export interface Sample {
 interface Entry {
   readonly result: RequestResult
   /** The legs of the last `recentSeconds`, oldest first. */
-  readonly samples: Sample[]
+  readonly samples: RequestSample[]
   total: number
   lastAt: Micros
   /** The entry as it was last returned. */
@@ -47,13 +47,13 @@ interface Entry {
 export class RequestCounts {
   readonly #entries = new Map<string, Entry>()
   /** The legs that ended in the current tick. They are counted when the tick is over. */
-  readonly #pending = new Map<object, readonly [RequestResult, Sample]>()
+  readonly #pending = new Map<object, readonly [RequestResult, RequestSample]>()
   #tickStart: Micros = 0
   #list: readonly RequestCount[] = []
   #listedAt: Micros = 0
 
   /** `id` identifies the leg for `remove`. */
-  add(id: object, result: RequestResult, sample: Sample): void {
+  add(id: object, result: RequestResult, sample: RequestSample): void {
     this.#advance(sample.endedAt)
     this.#pending.set(id, [result, sample])
   }
@@ -143,7 +143,7 @@ function countOf(entry: Entry, now: Micros): RequestCount {
  * Returns the legs per second. A stream contributes its rate, times the legs per request that it
  * sent in the window, which is exact from its first request on. Other legs are averaged.
  */
-function rateOf(samples: readonly Sample[], now: Micros): number {
+function rateOf(samples: readonly RequestSample[], now: Micros): number {
   // The requests of the last tick may still be in flight.
   const end = now - tick
   const start = end - streamWindow

@@ -5,7 +5,7 @@ import { workstationAt } from '../../../testing/workstation/workstation'
 import { GATEWAYCLASSES, PODS } from '../../api/resources'
 import { hopText, respondingPod } from '../../lab/traffic/hop-text'
 import type { RequestCount } from '../../lab/traffic/requests'
-import { RequestTrace } from '../../node/network/request-trace'
+import { HopTrace } from '../../node/network/request-trace'
 import { millis, minutes, seconds } from '../../sim/time'
 import { RequestObserver } from './request-observer'
 
@@ -318,7 +318,7 @@ describe('a stream from a shell on a worker', () => {
   it('has the same trace hash without counting', () => {
     const { prototype } = RequestObserver
     const { startTrace } = prototype
-    prototype.startTrace = () => new RequestTrace()
+    prototype.startTrace = () => new HopTrace()
     try {
       const { requests, traceHash } = play()
       expect([requests, traceHash]).toEqual([undefined, state.traceHash])

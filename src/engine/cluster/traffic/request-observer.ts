@@ -4,7 +4,7 @@ import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { RequestResult, RequestRoute } from '../../lab/traffic/requests'
 import { kernelNetwork } from '../../node/network/kernel'
-import { type Leg, RequestTrace } from '../../node/network/request-trace'
+import { type Leg, HopTrace } from '../../node/network/request-trace'
 import type { RuleTable } from '../../node/network/rule-table'
 import { serviceOfName } from '../../node/network/service-names'
 import type { Machine } from '../../sim/machine'
@@ -64,7 +64,7 @@ export class RequestObserver {
   }
 
   /** `caller` is in the lab's syntax. */
-  startTrace(caller: string, { period, onLeg }: TraceOptions = {}): RequestTrace {
+  startTrace(caller: string, { period, onLeg }: TraceOptions = {}): HopTrace {
     const sentAt = this.#sim.now
     const isUsers = caller === 'internet' || period !== undefined
     const askedAt =
@@ -82,7 +82,7 @@ export class RequestObserver {
       onLeg?.(result.route)
       this.onLegEnd?.(this.#sim.now - sentAt)
     }
-    return new RequestTrace(caller, {
+    return new HopTrace(caller, {
       now: () => this.#sim.now,
       onEnd: (leg) => {
         if (askedAt !== false && !leg.parent) this.edgeStops.add(leg, askedAt, this.#sim.now)

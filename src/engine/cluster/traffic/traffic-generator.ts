@@ -7,7 +7,7 @@ import {
 import { recentSeconds, type TrafficSecond, type TrafficState } from '../../lab/state'
 import { respondingPod } from '../../lab/traffic/hop-text'
 import { parseUrl } from '../../node/network/url'
-import type { Process, ProcessEnv, ProcessHandle } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
@@ -202,7 +202,7 @@ interface StreamDeps extends OutageLookups {
 const succeeded = ({ status }: TrafficResponse): boolean => status > 0 && status < 500
 
 /** Sends requests at a fixed rate, without waiting for responses. */
-class RequestStream implements Process {
+class RequestStream implements MachineProcess {
   readonly steps: TrafficSteps
   readonly #env: ProcessEnv
   #settings: Pick<

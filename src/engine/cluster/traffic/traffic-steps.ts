@@ -1,7 +1,7 @@
 import { type RequestsDetail, routeDeletionKey, trafficKey } from '../../client/causes'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import type { Hop } from '../../lab/traffic/hops'
-import { type Cause, type StepKey, unknownCause } from '../../sim/causes'
+import { type EventCause, type StepKey, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 import { settingKey } from '../../userland/linux/kernel'
@@ -20,7 +20,7 @@ export interface OutageLookups {
 }
 
 interface Outage {
-  readonly cause: Cause
+  readonly cause: EventCause
   /** The URL that failed first. */
   readonly url: string
   readonly error: string
@@ -41,7 +41,7 @@ export class TrafficSteps {
   /** Undefined while requests succeed. */
   #outage: Outage | undefined
   /** The command that last set the stream's rate. */
-  #command: Cause
+  #command: EventCause
   readonly #pods = new Set<string>()
 
   constructor(env: ProcessEnv, lookups: OutageLookups) {
@@ -109,7 +109,7 @@ export class TrafficSteps {
     this.#outage = { cause, url, error, machineOff, failedCount, lastFailure, link }
   }
 
-  #add(verb: string, text: string, detail: RequestsDetail, because: Cause): Cause {
+  #add(verb: string, text: string, detail: RequestsDetail, because: EventCause): EventCause {
     const { causes, self } = this.#env
     const action = { actor: 'traffic-generator', machine: self.machine, verb, text, detail }
     return causes.within(because, () => causes.add(action))

@@ -7,7 +7,7 @@ import type { LabCommand, TrafficResponse } from '../../lab/commands/commands'
 import { defaultSpec } from '../../lab/spec/spec'
 import { hopText } from '../../lab/traffic/hop-text'
 import { type Balancer, balancerServiceName } from '../../node/network/public-addresses'
-import type { Process } from '../../sim/process'
+import type { MachineProcess } from '../../sim/process'
 import { minutes, seconds } from '../../sim/time'
 
 const labels = { app: 'web' }
@@ -102,7 +102,7 @@ describe('a request from the internet', () => {
   it("reaches a load balancer's public address, by IP and by name", () => {
     const { publicAddresses } = lab.cluster
     const node = lab.cluster.machine('worker-2')?.ip as string
-    const balancer: Process & Balancer = {
+    const balancer: MachineProcess & Balancer = {
       start: () => {},
       choose: ({ address, port }) => {
         if (address !== publicIp) return undefined

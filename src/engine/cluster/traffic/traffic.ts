@@ -6,8 +6,8 @@ import type { RequestRoute } from '../../lab/traffic/requests'
 import { type Datapath, datapathServiceName } from '../../node/network/datapath'
 import { kernelNetwork } from '../../node/network/kernel'
 import type { HttpSource } from '../../node/network/request'
-import type { RequestTrace } from '../../node/network/request-trace'
-import { type ParsedUrl, parseUrl, requestFor } from '../../node/network/url'
+import type { HopTrace } from '../../node/network/request-trace'
+import { type HostPortPath, parseUrl, requestFor } from '../../node/network/url'
 import { StubResolver } from '../../node/runtime/network/stub-resolver'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
@@ -156,8 +156,8 @@ export function sendTraffic(
 
 interface TestRequestParams {
   readonly sender: Sender
-  readonly to: ParsedUrl
-  readonly trace: RequestTrace
+  readonly to: HostPortPath
+  readonly trace: HopTrace
   readonly timeout: Micros
 }
 
@@ -255,7 +255,7 @@ function resolve(
 ): Future<NameResolution> {
   const { source, names } = sender
   const machine = sender.machine.id
-  const queries: RequestTrace[] = []
+  const queries: HopTrace[] = []
   const client = new StubResolver({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {

@@ -7,12 +7,12 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import { manifestOf } from '../../import-export/manifests/manifest-of'
-import type { FinalState, Outcome } from '../../lab/runs/outcome'
+import type { FinalState, RunOutcome } from '../../lab/runs/outcome'
 import type { UserObject, UserObjectsInspection } from '../../lab/runs/user-objects'
 import type { Fields } from '../../std/plain-object'
 import { compose, isEmpty, select, withIdentity } from './partial-object'
 
-type UserWrites = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>
+type UserWrites = Pick<RunOutcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>
 
 /** The accumulated effect of the user's requests on one object. */
 interface Entry {

@@ -1,8 +1,8 @@
 import type { DownloadResponse } from '../../lab/host/download'
 import type { HomeFile, UnreadTexts } from '../../lab/runs/outcome'
-import type { Input } from '../../lab/runs/run'
+import type { RunInput } from '../../lab/runs/run'
 import type { LabState } from '../../lab/state'
-import type { Process } from '../../sim/process'
+import type { MachineProcess } from '../../sim/process'
 import type { Laptop } from './laptop'
 
 export const laptopName = 'laptop'
@@ -11,7 +11,7 @@ export const laptopName = 'laptop'
  * The process that owns the shells and programs on the user's computer (`Laptop`). It creates them
  * on first use, because it starts before their lazily imported code (`extras.ts`) has loaded.
  */
-export class LaptopProcess implements Process {
+export class LaptopProcess implements MachineProcess {
   readonly #create: () => Laptop
   #laptop: Laptop | undefined
 
@@ -63,7 +63,7 @@ export class LaptopProcess implements Process {
   }
 
   /** Undefined if none of the run's inputs and files has an unread text. */
-  findUnreadTexts(inputs: readonly Input[], files: readonly HomeFile[]): UnreadTexts | undefined {
+  findUnreadTexts(inputs: readonly RunInput[], files: readonly HomeFile[]): UnreadTexts | undefined {
     const laptop = this.#laptop
     if (!laptop) return undefined
     const positions = inputs.flatMap((input, position) =>

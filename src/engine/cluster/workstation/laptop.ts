@@ -1,4 +1,4 @@
-import type { Kubeconfig } from '../../api/pki/kubeconfig'
+import type { EmbeddedKubeconfig } from '../../api/pki/kubeconfig'
 import type { Connection, HiddenReason } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { LabCommand, TypedLine, TypedLineResult } from '../../lab/commands/commands'
@@ -50,7 +50,7 @@ import { workstationPlugin } from './workstation-network'
 
 interface LaptopOptions {
   readonly images: UserImages
-  readonly kubeconfig: Kubeconfig
+  readonly kubeconfig: EmbeddedKubeconfig
   /** The settings of a login on the first master. */
   readonly masterLogin: () => LoginOptions
 }
@@ -66,7 +66,7 @@ export class Laptop {
   readonly forwards: PortForwards
   readonly uploads: Uploads
   readonly #env: ProcessEnv
-  readonly #kubeconfig: Kubeconfig
+  readonly #kubeconfig: EmbeddedKubeconfig
   /** Undefined unless this is an exam cluster. */
   readonly #console: MachineConsole | undefined
   #workstation: { readonly computer: HostComputer; readonly shells: Shells } | undefined

@@ -7,7 +7,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { FileSystem, type UserFiles } from '../../userland/files/file-system'
 import { storedTree } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
-import type { Network } from '../../userland/net/network'
+import type { SocketNetwork } from '../../userland/net/network'
 import { type ConsoleTarget, ConsoleTerminal, pollInterval } from './console-terminal'
 import type { RootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells, type TerminalRequest } from './shells'
@@ -49,7 +49,7 @@ export class MachineConsole {
   }
 
   /** The network of root's programs. Undefined unless the machine is running. */
-  get network(): Network | undefined {
+  get network(): SocketNetwork | undefined {
     const { machine, logIn } = this.#options
     return machine.power === 'on' ? logIn().computer.network : undefined
   }

@@ -2,7 +2,7 @@
 
 import { APISERVICES } from '../../api/api-service'
 import type { Service } from '../../api/generated/core-v1'
-import type { Kubeconfig } from '../../api/pki/kubeconfig'
+import type { EmbeddedKubeconfig } from '../../api/pki/kubeconfig'
 import { SERVICES, STORAGECLASSES } from '../../api/resources'
 import { clusterNameOf } from '../../lab/spec/installers'
 import type { ClusterSpec } from '../../lab/spec/spec'
@@ -27,7 +27,7 @@ const noStorage =
 
 interface HostOptions {
   readonly dial: Dial
-  readonly kubeconfig: Kubeconfig
+  readonly kubeconfig: EmbeddedKubeconfig
   readonly state: InstallerState
 }
 
@@ -73,7 +73,7 @@ export function minikubeHost(
 }
 
 /** The CA and the administrator's key pair, by their paths in ~/.minikube. */
-export function minikubeFiles(spec: ClusterSpec, { fields: { keyPair } }: Kubeconfig) {
+export function minikubeFiles(spec: ClusterSpec, { fields: { keyPair } }: EmbeddedKubeconfig) {
   if (spec.installer !== 'minikube' || !keyPair) return undefined
   const ca = installedAuthority(spec)
   const client = `profiles/${clusterNameOf(spec)}/client`

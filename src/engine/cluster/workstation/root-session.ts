@@ -1,5 +1,5 @@
 import type { Machine } from '../../sim/machine'
-import type { Process, ProcessEnv } from '../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../sim/process'
 import type { HostComputer } from '../../terminal-tools/login/host-computer'
 import { sessionProcessName } from '../../terminal-tools/login/sshd'
 
@@ -7,7 +7,7 @@ import { sessionProcessName } from '../../terminal-tools/login/sshd'
  * The process that owns root's programs on a machine of an exam cluster, like systemd's session
  * scopes. The console and sshd share it, and it outlives sshd.
  */
-export interface RootSession extends Process {
+export interface RootSession extends MachineProcess {
   readonly env: ProcessEnv
   readonly computer: HostComputer
 }

@@ -25,7 +25,7 @@ import { kubectlDial } from './kubectl-dial'
 export type OnFrame = (frame: ConnectionFrame) => void
 
 /** An account on a computer. */
-export interface Login {
+export interface ShellLogin {
   /** The environment of the process that owns the computer's programs. */
   readonly env: ProcessEnv
   readonly computer: Computer
@@ -56,7 +56,7 @@ function* asInspection(completed: ReturnType<TerminalShell['complete']>) {
 /** The shells and single programs that the page, a lesson or the lab's API run as one `Login`. */
 export class Shells {
   readonly #env: ProcessEnv
-  readonly #login: Login
+  readonly #login: ShellLogin
   readonly #shells = new Map<string, HeadlessShell>()
   /** The open interactive shells, by the name that the page gave each when it opened it. */
   readonly #terminals = new Map<string, TerminalShell>()
@@ -64,7 +64,7 @@ export class Shells {
   #lastUsed: TerminalShell | undefined
 
   /** `env` is that of the user's computer, which still delivers output after a machine has stopped. */
-  constructor(env: ProcessEnv, login: Login) {
+  constructor(env: ProcessEnv, login: ShellLogin) {
     this.#env = env
     this.#login = login
   }

@@ -52,7 +52,7 @@ const remoteWatchGap = refusedGap(
 
 const refusalsMax = 100
 
-export interface Refusal {
+export interface RequestRefusal {
   /** The component's name in the cause record. */
   readonly actor: string
   readonly message: string
@@ -77,7 +77,7 @@ export class RequestServer implements Service {
   inFlight = 0
   panics = 0
   /** The latest requests of the cluster's components that an authorizer or NodeRestriction refused. */
-  readonly refusals: Refusal[] = []
+  readonly refusals: RequestRefusal[] = []
 
   constructor(backend: ServerBackend, health: HealthHandler, serverInfo: ServerInfo) {
     this.#backend = backend

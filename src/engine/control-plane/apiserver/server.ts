@@ -4,7 +4,7 @@ import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/
 import type { Certificate } from '../../api/pki/certificate'
 import { apiServerPort, type WireRequest } from '../../client/wire'
 import { recordComponentGap } from '../../sim/notices'
-import type { Process, ProcessEnv } from '../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import type { Gap } from '../../std/gap'
@@ -36,7 +36,7 @@ import { MasterEndpoints } from './master-endpoints'
 import { RequestMetrics } from './metrics/request-metrics'
 import { definitionsPrefix, ResourceRegistry } from './registry'
 import type { RequestLog } from './request-log'
-import { type Refusal, RequestServer } from './request-server'
+import { type RequestRefusal, RequestServer } from './request-server'
 import type { ServerBackend } from './server-backend'
 import { type PortRange, ServicePools } from './service/pools'
 import { apiServicesPrefix } from './storage/keys'
@@ -111,7 +111,7 @@ export interface ApiServerInspection {
    */
   readonly panics: number
   /** The latest requests of the cluster's components that the authorizers refused. */
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly RequestRefusal[]
   readonly watchers: number
   readonly cacheRevision: number
   readonly ready: boolean
@@ -125,7 +125,7 @@ export function kubeApiserver(options: ApiServerOptions): (env: ProcessEnv) => A
   return (env) => new ApiServer(env, options)
 }
 
-export class ApiServer implements Process {
+export class ApiServer implements MachineProcess {
   readonly audit: ApiServerOptions['audit']
   readonly #env: ProcessEnv
   readonly #options: ApiServerOptions

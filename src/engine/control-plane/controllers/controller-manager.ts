@@ -9,7 +9,7 @@ import { componentElection, type LeaderElection } from '../../client/leader-elec
 import type { ClientLimit } from '../../client/rate-limit'
 import type { Identity } from '../../client/request'
 import { systemAccount } from '../../client/service-account'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { controllers } from './catalogue'
 import type { Controller, ControllerContext, Inspectors } from './context'
@@ -56,7 +56,7 @@ function actorOf({ name }: Controller): string {
   return eventSources.get(name) ?? name
 }
 
-export class ControllerManagerProcess implements Process {
+export class ControllerManagerProcess implements MachineProcess {
   /** Empty unless this process is the leader. */
   readonly inspectors: Inspectors = {}
   readonly #env: ProcessEnv

@@ -15,7 +15,7 @@ export interface DiscoveredResource {
   readonly hasScale: boolean
 }
 
-export interface Discovery {
+export interface ControllerDiscovery {
   readonly resources: readonly DiscoveredResource[]
   /** The group versions, such as `metrics.k8s.io/v1beta1`, whose API server is unavailable. */
   readonly stale: readonly string[]
@@ -27,7 +27,7 @@ const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscovery
  * Lists the resources that the API server serves, without subresources, using aggregated discovery.
  * Like client-go's `ServerPreferredResources`.
  */
-export function* discover(client: ApiClient): Task<Result<Discovery>> {
+export function* discover(client: ApiClient): Task<Result<ControllerDiscovery>> {
   const core = yield* client.request<DiscoveryList>({ method: 'GET', path: '/api', accept })
   if (!core.ok) return core
   const groups = yield* client.request<DiscoveryList>({ method: 'GET', path: '/apis', accept })
@@ -42,7 +42,7 @@ export const groupOf = (apiVersion = ''): string =>
 
 /** Finds the resource of a kind, in any version of its group. Undefined if it is not served. */
 export function findKind(
-  { resources }: Discovery,
+  { resources }: ControllerDiscovery,
   { apiVersion, kind }: { readonly apiVersion?: string; readonly kind: string },
 ): ResourceRef | undefined {
   const group = groupOf(apiVersion)

@@ -4,7 +4,7 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import { lossKey, type Write, writeOf } from '../../client/causes'
 import { causeOf, specChanges } from '../../client/decisions'
 import type { Reflector } from '../../client/reflector'
-import { type Cause, type CauseRecord, type CauseStep, unknownCause } from '../../sim/causes'
+import { type EventCause, type CauseRecord, type CauseStep, unknownCause } from '../../sim/causes'
 
 /** The write with which a pod stopped counting for its owner: it was deleted, finished or released. */
 export interface PodLoss {
@@ -30,7 +30,7 @@ export function* podLosses(
 }
 
 /** Returns the latest of `losses` whose pod matches, as a cause. */
-export function lossCause(losses: Iterable<PodLoss>, matches: (pod: Pod) => boolean): Cause {
+export function lossCause(losses: Iterable<PodLoss>, matches: (pod: Pod) => boolean): EventCause {
   for (const { step, pod } of losses) if (matches(pod)) return causeOf(step)
   return unknownCause
 }
@@ -40,12 +40,12 @@ const vacanciesMax = 5_000
 
 /** The reason for one missing pod. */
 export interface Vacancy {
-  readonly cause: Cause
+  readonly cause: EventCause
   /** The pod to replace. Undefined if the spec asked for an additional pod. */
   readonly lost?: Pod
 }
 
-export interface Shortage<T> {
+export interface MissingPods<T> {
   readonly owner: T
   readonly missing: number
   /** Returns the number of pods that a version of the owner asks for. */
@@ -60,7 +60,7 @@ export interface Shortage<T> {
  */
 export function vacancies<T extends KubeObject>(
   record: CauseRecord,
-  { owner, missing: total, sizeOf, losses }: Shortage<T>,
+  { owner, missing: total, sizeOf, losses }: MissingPods<T>,
   count = total,
 ): Vacancy[] {
   const missing = Math.min(total, Math.max(count, vacanciesMax))

@@ -89,7 +89,7 @@ export function watchDependents<O extends KubeObject, T extends KubeObject>(
   })
 }
 
-export interface ClaimPlan<T> {
+export interface OwnershipPlan<T> {
   readonly owned: readonly T[]
   readonly adopt: readonly T[]
   readonly release: readonly T[]
@@ -103,7 +103,7 @@ export function planClaims<T extends KubeObject>(
   owner: KubeObject,
   candidates: readonly T[],
   matches: (object: T) => boolean,
-): ClaimPlan<T> {
+): OwnershipPlan<T> {
   const owned: T[] = []
   const adopt: T[] = []
   const release: T[] = []
@@ -136,7 +136,7 @@ export interface ClaimOptions<O extends KubeObject, T extends KubeObject> {
 export function* claim<O extends KubeObject, T extends KubeObject>(
   options: ClaimOptions<O, T>,
   owner: O,
-  plan: ClaimPlan<T>,
+  plan: OwnershipPlan<T>,
 ): Task<Result<readonly T[]>> {
   const { adopt, release, owned } = plan
   if (adopt.length === 0 && release.length === 0) return { ok: true, value: owned }

@@ -1,6 +1,6 @@
 import { withCause } from '../../client/decisions'
 import type { ApiError } from '../../client/request'
-import type { Cause } from '../../sim/causes'
+import type { EventCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 
@@ -19,7 +19,7 @@ export interface BatchOutcome {
  */
 export function* slowStartBatch(
   env: ProcessEnv,
-  causes: readonly Cause[],
+  causes: readonly EventCause[],
   work: () => Task<ApiError | undefined>,
 ): Task<BatchOutcome> {
   let successes = 0

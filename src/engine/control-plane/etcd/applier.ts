@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import type { Entry } from '../raft'
+import type { RaftLogEntry } from '../raft'
 import { costOf, type DatabaseSize } from './database-size'
 import type { MemberIdentity } from './initial-cluster'
 import type { LeaseRecord, Lessor } from './lessor'
@@ -7,7 +7,7 @@ import { applyMemberChange, type MemberChange, type Membership, toConfChange } f
 import type { KvStore, StoreSnapshot } from './mvcc/store'
 import { deleteResponse, TxnExecutor } from './mvcc/txn'
 import {
-  type Alarm,
+  type EtcdAlarm,
   type AlarmResponse,
   type CompactResponse,
   type DeleteRangeResponse,
@@ -23,7 +23,7 @@ import {
   type ResponseHeader,
   type TxnRequest,
   type TxnResponse,
-  type WatchEvent,
+  type EtcdEvent,
   type WriteOrigin,
 } from './rpc'
 import type { WatchHub } from './watch-hub'
@@ -42,7 +42,7 @@ export type WriteRequest =
       readonly name: string
       readonly clientUrls: readonly string[]
     }
-  | { readonly type: 'alarm'; readonly alarm: Alarm }
+  | { readonly type: 'alarm'; readonly alarm: EtcdAlarm }
 
 export type WriteResponse =
   | PutResponse
@@ -54,7 +54,7 @@ export type WriteResponse =
   | AlarmResponse
 
 /** The data of a Raft log entry, like etcd's `InternalRaftRequest`. */
-export interface Proposal {
+export interface RaftRequest {
   /**
    * The Raft node that waits for the result. `id` is that node's number for the proposal, and is
    * never reused.
@@ -70,7 +70,7 @@ export interface Proposal {
 }
 
 /** Wraps a proposal in a log entry. A change of the members is the context of a conf change. */
-export function toEntry(proposal: Proposal): Entry {
+export function toEntry(proposal: RaftRequest): RaftLogEntry {
   const { request } = proposal
   if (request.type !== 'memberChange') return { term: 0, index: 0, type: 'normal', data: proposal }
   const data = { ...toConfChange(request.change), context: proposal }
@@ -78,8 +78,8 @@ export function toEntry(proposal: Proposal): Entry {
 }
 
 /** Returns the proposal in a log entry. Undefined for the empty entry of a new leader. */
-export function proposalOf({ type, data }: Entry): Proposal | undefined {
-  return (type === 'normal' ? data : (data as { context: unknown }).context) as Proposal | undefined
+export function proposalOf({ type, data }: RaftLogEntry): RaftRequest | undefined {
+  return (type === 'normal' ? data : (data as { context: unknown }).context) as RaftRequest | undefined
 }
 
 /** A member's applied state, as stored in a Raft snapshot. */
@@ -87,13 +87,13 @@ export interface MemberSnapshot {
   readonly store: StoreSnapshot
   readonly leases: readonly LeaseRecord[]
   readonly membership: Membership
-  readonly alarms: readonly Alarm[]
+  readonly alarms: readonly EtcdAlarm[]
 }
 
 /** A transaction that changed the store. */
 export interface AppliedWrite {
   readonly origin: WriteOrigin
-  readonly events: readonly WatchEvent[]
+  readonly events: readonly EtcdEvent[]
   readonly raftIndex: number
 }
 
@@ -117,7 +117,7 @@ export class Applier {
   readonly #executor: TxnExecutor
   #term = 0
   membership: Membership = { members: [], removed: [] }
-  alarms: readonly Alarm[] = []
+  alarms: readonly EtcdAlarm[] = []
   readonly #header = (): ResponseHeader => ({
     clusterId: this.#deps.identity.clusterId,
     memberId: this.#deps.identity.memberId,
@@ -134,8 +134,8 @@ export class Applier {
    * Applies one entry and returns its result. Undefined if the entry was skipped because of
    * `onlyInTerm`, and possibly if `needsResponse` is false.
    */
-  apply(entry: Entry, needsResponse: boolean): EtcdResult<WriteResponse> | undefined {
-    const { request, onlyInTerm } = proposalOf(entry) as Proposal
+  apply(entry: RaftLogEntry, needsResponse: boolean): EtcdResult<WriteResponse> | undefined {
+    const { request, onlyInTerm } = proposalOf(entry) as RaftRequest
     if (onlyInTerm !== undefined && onlyInTerm !== entry.term) return undefined
     this.#term = entry.term
     if (this.alarms.length > 0 && needsSpace(request)) return etcdFailure('no space')

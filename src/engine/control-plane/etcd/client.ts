@@ -24,7 +24,7 @@ import {
   type TxnResponse,
   type WatchClosed,
   type WatchCommand,
-  type WatchEvent,
+  type EtcdEvent,
   type WatchMessage,
   type WatchRequest,
   watchAckEvents,
@@ -42,7 +42,7 @@ export type {
   TxnRequest,
   TxnResponse,
   WatchClosed,
-  WatchEvent,
+  EtcdEvent,
   WatchRequest,
 } from './rpc'
 export { prefixEnd } from './rpc'
@@ -67,12 +67,12 @@ export type ConnectionError = 'refused' | 'no route' | { readonly handshake: str
  * A watch's callbacks. They are called in this order: `onCreated`, then any number of `onEvents`
  * and `onProgress`, then at most one `onClosed`.
  */
-export interface WatchSink {
+export interface EtcdWatchSink {
   /**
    * Receives the events of complete revisions, in ascending order. `revision` is the last revision
    * that the batch covers.
    */
-  onEvents(events: readonly WatchEvent[], revision: number): void
+  onEvents(events: readonly EtcdEvent[], revision: number): void
   /** Reports that every event up to `revision` has been delivered. */
   onProgress(revision: number): void
   /** Receives the member's revision at the time the watch was created. */
@@ -84,7 +84,7 @@ export interface WatchSink {
   onClosed(closed: WatchClosed): void
 }
 
-export interface WatchHandle {
+export interface EtcdWatchHandle {
   /** Cancels the watch. The sink receives no further calls. */
   close(): void
   /**
@@ -213,7 +213,7 @@ export class EtcdClient {
    * Watches a key or a range from `startRevision` on. The client doesn't resume a closed watch; see
    * `WatchSink.onClosed`.
    */
-  watch(request: WatchRequest, sink: WatchSink): WatchHandle {
+  watch(request: WatchRequest, sink: EtcdWatchSink): EtcdWatchHandle {
     const stream = this.#env.network.stream(
       this.#endpoint(),
       this.#wrap({ requireLeader: true, ...request }),

@@ -19,7 +19,7 @@ const transferPollsMax = 50
 /** The part of the leader's log that a learner must have before it can be promoted. */
 const readyFraction = 0.9
 
-export type ClusterRequest = Extract<
+export type MemberRequest = Extract<
   EtcdRequest,
   { type: 'memberAdd' | 'memberPromote' | 'memberRemove' | 'memberUpdate' | 'moveLeader' }
 >
@@ -43,7 +43,7 @@ export class ClusterService {
     this.#startedAt = env.clock.monotonic()
   }
 
-  *serve(request: ClusterRequest): Task<EtcdResult<unknown>> {
+  *serve(request: MemberRequest): Task<EtcdResult<unknown>> {
     if ('peerUrls' in request && (!request.peerUrls[0] || validateUrls(request.peerUrls))) {
       return etcdFailure('bad member urls')
     }

@@ -10,7 +10,7 @@ import {
 import { hash32 } from '../../sim/random'
 import { decodeBase64, encodeBase64 } from '../../std/base64'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
-import type { Entry } from '../raft'
+import type { RaftLogEntry } from '../raft'
 import { proposalOf } from './applier'
 import { pageBytes } from './database-size'
 import type { Database, LogTail } from './member-data'
@@ -104,7 +104,7 @@ function mapSecretData(value: unknown, convert: (text: string) => string): unkno
 }
 
 /** Removes the part of an entry that only the cause record reads. */
-function withoutOrigin(entry: Entry): Entry {
+function withoutOrigin(entry: RaftLogEntry): RaftLogEntry {
   const proposal = proposalOf(entry)
   if (proposal?.request.type !== 'txn') return entry
   return { ...entry, data: { ...proposal, request: { ...proposal.request, origin: undefined } } }

@@ -1,4 +1,4 @@
-import { type Cause, leadershipKey, unknownCause } from '../../sim/causes'
+import { type EventCause, leadershipKey, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 
 /** Adds one member's changes of leadership to the cause record. */
@@ -6,7 +6,7 @@ export class ElectionSteps {
   readonly #env: ProcessEnv
   readonly #machines: () => readonly string[]
   /** The step in which this member lost its leader. Unknown while it has one. */
-  #loss: Cause = unknownCause
+  #loss: EventCause = unknownCause
 
   /** `machines` returns the machines of all voting members. */
   constructor(env: ProcessEnv, machines: () => readonly string[]) {
@@ -38,7 +38,7 @@ export class ElectionSteps {
    * Raft's timers and messages carry no useful cause. A change of leadership follows from the latest
    * change to a member's power, process or links.
    */
-  #record(verb: string, text: string, facts: { term: number; hasQuorum?: boolean }): Cause {
+  #record(verb: string, text: string, facts: { term: number; hasQuorum?: boolean }): EventCause {
     const { causes, self } = this.#env
     const change = causes.faults.latestChange(this.#machines(), 'etcd')
     const cause = (this.#loss.steps[0] ?? 0) > (change.steps[0] ?? 0) ? this.#loss : change

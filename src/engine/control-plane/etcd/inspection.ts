@@ -1,5 +1,5 @@
-import type { Entry, HardState, RaftState } from '../raft'
-import type { Proposal } from './applier'
+import type { RaftLogEntry, HardState, RaftState } from '../raft'
+import type { RaftRequest } from './applier'
 import type { MemberIdentity } from './initial-cluster'
 import type { KvStore } from './mvcc/store'
 import type { RaftDriver } from './raft-driver'
@@ -129,7 +129,7 @@ export function inspectMember(
   }
 }
 
-function summarizeEntry({ term, index, type, data }: Entry): EtcdLogEntry {
+function summarizeEntry({ term, index, type, data }: RaftLogEntry): EtcdLogEntry {
   if (type !== 'normal') return { term, index, kind: 'confChange' }
-  return { term, index, kind: (data as Proposal | undefined)?.request.type ?? 'empty' }
+  return { term, index, kind: (data as RaftRequest | undefined)?.request.type ?? 'empty' }
 }

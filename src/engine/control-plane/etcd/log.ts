@@ -1,5 +1,5 @@
 import type { ProcessEnv } from '../../sim/process'
-import type { Logger } from '../raft'
+import type { RaftLogger } from '../raft'
 
 type LogLevel = 'info' | 'warn' | 'error' | 'panic' | 'fatal'
 
@@ -19,7 +19,7 @@ export function log(
 export function raftLogger(
   env: Pick<ProcessEnv, 'note'>,
   memberIdOf: (nodeId: number) => string | undefined,
-): Logger {
+): RaftLogger {
   const toMemberId = (digits: string) => memberIdOf(Number.parseInt(digits, 16)) ?? digits
   const at = (level: LogLevel) => (line: string) =>
     log(env, level, { msg: line.replace(/\b[\da-f]+\b/g, toMemberId), logger: 'raft' })

@@ -1,6 +1,6 @@
 // Reads and writes everything that a member keeps on disk, while no member needs to run.
 import type { Disk } from '../../sim/disk'
-import type { Entry, HardState } from '../raft'
+import type { RaftLogEntry, HardState } from '../raft'
 import { Applier, type MemberSnapshot } from './applier'
 import { DatabaseSize, type FileSize } from './database-size'
 import type { InitialCluster, MemberIdentity } from './initial-cluster'
@@ -23,7 +23,7 @@ export interface Database {
 export interface LogTail {
   readonly identity: MemberIdentity
   readonly hardState: HardState
-  readonly entries: readonly Entry[]
+  readonly entries: readonly RaftLogEntry[]
 }
 
 export interface MemberData extends LogTail {

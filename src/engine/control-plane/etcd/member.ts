@@ -1,12 +1,12 @@
 import type { Peer } from '../../sim/network'
 import type { ProcessEnv, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
-import type { Entry, Logger, Message, ReadState, SoftState } from '../raft'
+import type { RaftLogEntry, RaftLogger, Message, ReadState, SoftState } from '../raft'
 import {
   type AppliedWrite,
   Applier,
   type MemberSnapshot,
-  type Proposal,
+  type RaftRequest,
   proposalOf,
   toEntry,
 } from './applier'
@@ -25,7 +25,7 @@ import { type PeerMessage, PeerService, type Sender } from './peer-transport'
 import { Proposals } from './proposals'
 import { RaftDriver, type StateMachine } from './raft-driver'
 import { ReadBarrier } from './read-barrier'
-import { type Alarm, clientPort, type KeyValue, peerPort, prefixEnd, type WatchEvent } from './rpc'
+import { type EtcdAlarm, clientPort, type KeyValue, peerPort, prefixEnd, type EtcdEvent } from './rpc'
 import { type ServerTls, TlsListener } from './tls'
 import { WatchHub } from './watch-hub'
 
@@ -128,7 +128,7 @@ export class EtcdMember implements StateMachine {
   /** The number of watch progress intervals that had elapsed at the last periodic notification. */
   #progressCount = 0
   #stopping = false
-  readonly #raftLogger: Logger
+  readonly #raftLogger: RaftLogger
   #ticksToStop = 0
   #nextTick: Timer | undefined
   #tickedAt: Micros = 0
@@ -237,7 +237,7 @@ export class EtcdMember implements StateMachine {
     return this.members.filter(({ isLearner }) => !isLearner)
   }
 
-  get alarms(): readonly Alarm[] {
+  get alarms(): readonly EtcdAlarm[] {
     return this.#applier.alarms
   }
 
@@ -289,9 +289,9 @@ export class EtcdMember implements StateMachine {
    * Returns the events after `revision`, oldest first. Undefined if that history has been
    * compacted.
    */
-  changesSince(revision: number): WatchEvent[] | undefined {
+  changesSince(revision: number): EtcdEvent[] | undefined {
     if (revision < this.#store.compactRevision || revision < 1) return undefined
-    const changes: WatchEvent[] = []
+    const changes: EtcdEvent[] = []
     for (let each = revision + 1; each <= this.#store.revision; each++) {
       for (const event of this.#store.eventsAt(each)) changes.push(event)
     }
@@ -339,9 +339,9 @@ export class EtcdMember implements StateMachine {
     return this.#driver.log(Number.MAX_SAFE_INTEGER)
   }
 
-  apply(entries: readonly Entry[]): void {
+  apply(entries: readonly RaftLogEntry[]): void {
     for (let i = 0; i < entries.length; i++) {
-      const entry = entries[i] as Entry
+      const entry = entries[i] as RaftLogEntry
       const proposal = proposalOf(entry)
       if (!proposal) continue
       const { nodeId, id, request } = proposal
@@ -464,7 +464,7 @@ export class EtcdMember implements StateMachine {
     this.#proposals.flush(this.#propose)
   }
 
-  readonly #propose = (batch: readonly Proposal[]): boolean =>
+  readonly #propose = (batch: readonly RaftRequest[]): boolean =>
     this.#driver.propose(batch.map(toEntry))
 
   /** Resumes ticking after quiescence, in phase with the earlier ticks. */

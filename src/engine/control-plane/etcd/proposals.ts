@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import type { Proposal, WriteRequest, WriteResponse } from './applier'
+import type { RaftRequest, WriteRequest, WriteResponse } from './applier'
 import { type EtcdResult, etcdFailure } from './rpc'
 
 /**
@@ -25,7 +25,7 @@ export class Proposals {
   readonly #timeout: Micros
   /** The waiting requests by proposal id, oldest first. */
   readonly #waiting = new Map<number, Waiter>()
-  #queue: Proposal[] = []
+  #queue: RaftRequest[] = []
   #nextId: number
 
   /**
@@ -66,7 +66,7 @@ export class Proposals {
    * Passes the queued proposals to `propose` in batches. If `propose` returns false, the rest stay
    * queued.
    */
-  flush(propose: (batch: readonly Proposal[]) => boolean): void {
+  flush(propose: (batch: readonly RaftRequest[]) => boolean): void {
     while (this.#queue.length > 0) {
       const queue = this.#queue
       const isAll = queue.length <= proposalsPerMessageMax

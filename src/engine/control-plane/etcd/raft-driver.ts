@@ -5,9 +5,9 @@ import { type Micros, seconds } from '../../sim/time'
 import {
   type ConfChangeSingle,
   type ConfState,
-  type Entry,
+  type RaftLogEntry,
   type HardState,
-  type Logger,
+  type RaftLogger,
   MemoryStorage,
   type Message,
   makeMessage,
@@ -17,7 +17,7 @@ import {
   type Ready,
   type Snapshot,
   type SoftState,
-  type Status,
+  type RaftStatus,
 } from '../raft'
 import { log } from './log'
 import { Quiescer } from './quiescer'
@@ -36,7 +36,7 @@ const snapshotCallTimeout = seconds(10)
  */
 export interface StateMachine {
   /** Applies a batch of committed entries, and passes each valid conf change to `applyConfChange`. */
-  apply(entries: readonly Entry[]): void
+  apply(entries: readonly RaftLogEntry[]): void
   /** Returns the state that results from all applied entries, as immutable data. */
   snapshot(): unknown
   /** Replaces the whole state with a snapshot. */
@@ -69,7 +69,7 @@ export interface RaftDriverOptions {
    */
   readonly catchUpEntries: number
   readonly exitsOnPanic: boolean
-  readonly logger?: Logger
+  readonly logger?: RaftLogger
   readonly machine: StateMachine
 }
 
@@ -218,7 +218,7 @@ export class RaftDriver {
    * Appends entries on the leader, or forwards them to it. Returns false if Raft dropped the
    * proposal.
    */
-  propose(entries: readonly Entry[]): boolean {
+  propose(entries: readonly RaftLogEntry[]): boolean {
     const from = this.#options.nodeId
     return this.#node.step(makeMessage({ type: 'MsgProp', from, entries })) === undefined
   }
@@ -251,7 +251,7 @@ export class RaftDriver {
     this.#working = false
   }
 
-  status(): Status {
+  status(): RaftStatus {
     return this.#node.status()
   }
 

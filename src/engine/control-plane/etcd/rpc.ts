@@ -1,5 +1,5 @@
 // The requests and responses of etcd's v3 API, after `api/etcdserverpb/rpc.proto`.
-import type { Cause } from '../../sim/causes'
+import type { EventCause } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { ClientTls } from './tls'
 
@@ -177,7 +177,7 @@ export interface StatusResponse {
   readonly dbBytes: number
   readonly dbBytesInUse: number
   readonly quotaBytes: number
-  readonly alarms: readonly Alarm[]
+  readonly alarms: readonly EtcdAlarm[]
 }
 
 export interface Member {
@@ -199,14 +199,14 @@ export interface MemberAddResponse extends MemberListResponse {
 }
 
 /** An alarm that one member has raised. It holds for the whole cluster. */
-export interface Alarm {
+export interface EtcdAlarm {
   readonly memberId: string
   readonly type: 'NOSPACE'
 }
 
 export interface AlarmResponse {
   readonly header: ResponseHeader
-  readonly alarms: readonly Alarm[]
+  readonly alarms: readonly EtcdAlarm[]
 }
 
 export interface HashKvResponse {
@@ -225,7 +225,7 @@ export interface CurrentRevisionResponse {
 export interface WriteOrigin {
   readonly machine: string
   readonly sentAt: Micros
-  readonly cause: Cause
+  readonly cause: EventCause
 }
 
 /** What a client sends to `clientPort`: an `EtcdRequest` as a call, or a `WatchRequest` as a stream. */
@@ -334,7 +334,7 @@ export function etcdFailure(
  * A change to one key. For a delete, `kv` is the tombstone, whose `modRevision` is the revision of
  * the deletion.
  */
-export interface WatchEvent {
+export interface EtcdEvent {
   readonly type: 'put' | 'delete'
   readonly kv: KeyValue
   readonly prevKv?: KeyValue
@@ -363,7 +363,7 @@ export interface WatchRequest {
  */
 export type WatchMessage =
   | { readonly type: 'created'; readonly revision: number }
-  | { readonly type: 'events'; readonly events: readonly WatchEvent[]; readonly revision: number }
+  | { readonly type: 'events'; readonly events: readonly EtcdEvent[]; readonly revision: number }
   | { readonly type: 'progress'; readonly revision: number }
   | { readonly type: 'cancelled'; readonly reason: WatchClosed }
 

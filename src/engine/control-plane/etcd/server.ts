@@ -1,6 +1,6 @@
 // The etcd process. It finds or creates a member's data, and then runs the member: etcd's
 // `etcdserver/bootstrap.go`.
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { InitialCluster } from './initial-cluster'
@@ -32,7 +32,7 @@ export type DataDirectoryContent =
   | { readonly type: 'damaged'; readonly error: string }
 
 /** The directory that `--data-dir` names. */
-export interface DataDirectory {
+export interface EtcdDirectory {
   read(): DataDirectoryContent
   /** Replaces the member's files with ones that show the records in `directory` on the disk. */
   link(directory: string): void
@@ -45,7 +45,7 @@ export interface EtcdOptions extends EtcdMemberOptions {
   readonly joinsExisting?: boolean
   readonly forcesNewCluster?: boolean
   /** Undefined if the member always uses the data that was written to its disk last. */
-  readonly dataDirectory?: (env: ProcessEnv) => DataDirectory
+  readonly dataDirectory?: (env: ProcessEnv) => EtcdDirectory
 }
 
 /** Returns the factory of an etcd process, which serves peers on port 2380 and clients on 2379. */
@@ -53,10 +53,10 @@ export function etcdServer(options: EtcdOptions): ProcessFactory {
   return (env) => new EtcdServer(env, options)
 }
 
-export class EtcdServer implements Process {
+export class EtcdServer implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #options: EtcdOptions
-  readonly #dataDirectory: DataDirectory
+  readonly #dataDirectory: EtcdDirectory
   /** The running member. Undefined while the process bootstraps. */
   member: EtcdMember | undefined
 
@@ -167,7 +167,7 @@ function compareMembers(local: readonly Member[], existing: readonly Member[]): 
   )
 }
 
-function newestDataOnDisk({ disk }: ProcessEnv): DataDirectory {
+function newestDataOnDisk({ disk }: ProcessEnv): EtcdDirectory {
   const directory = listMemberDirectories(disk).at(-1)
   return { read: () => (directory ? { type: 'linked', directory } : { type: 'empty' }), link() {} }
 }

@@ -3,20 +3,20 @@ import { describe, expect, it } from 'vitest'
 import { VirtualDisk } from '../../sim/disk'
 import { randomStream } from '../../sim/random'
 import type { Runnable } from '../../sim/runnable'
-import { EMPTY_CONF_STATE, type Entry, type HardState, type Snapshot } from '../raft'
+import { EMPTY_CONF_STATE, type RaftLogEntry, type HardState, type Snapshot } from '../raft'
 import { Wal } from './wal'
 
 const initial = { metadata: { confState: EMPTY_CONF_STATE, index: 1, term: 1 }, data: 'empty' }
 
 type Write =
-  | { readonly entry: Entry }
+  | { readonly entry: RaftLogEntry }
   | { readonly state: HardState }
   | { readonly snapshot: Snapshot; readonly received: boolean }
 
 interface WalState {
   snapshot: number
   hardState: HardState
-  entries: readonly Entry[]
+  entries: readonly RaftLogEntry[]
 }
 
 function applyWrite(previous: WalState, write: Write): WalState {

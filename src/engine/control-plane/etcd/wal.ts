@@ -1,7 +1,7 @@
 import type { Disk } from '../../sim/disk'
 import type { Future } from '../../sim/task'
 import { assert } from '../../std/assert'
-import type { Entry, HardState, Snapshot } from '../raft'
+import type { RaftLogEntry, HardState, Snapshot } from '../raft'
 
 /** The number of records in a WAL segment after which a new segment is started. */
 const segmentRecordsDefault = 4_096
@@ -25,7 +25,7 @@ interface Segment {
 export interface RecoveredState {
   readonly snapshot: Snapshot
   readonly hardState: HardState
-  readonly entries: readonly Entry[]
+  readonly entries: readonly RaftLogEntry[]
 }
 
 /**
@@ -78,7 +78,7 @@ export class Wal {
       this.#segments.push({ file, first: first as number })
       this.#nextSequence = (sequence as number) + 1
       const records = this.#disk.read(file) ?? []
-      for (const record of records) replay.apply(record as Entry | WalMark)
+      for (const record of records) replay.apply(record as RaftLogEntry | WalMark)
       this.#records = records.length
     }
     const recovered = replay.finish(snapshot)
@@ -89,7 +89,7 @@ export class Wal {
   }
 
   /** Writes the entries and hard state of one `Ready`. They are durable after the next `sync`. */
-  save(entries: readonly Entry[], hardState: HardState | undefined): void {
+  save(entries: readonly RaftLogEntry[], hardState: HardState | undefined): void {
     const last = entries.at(-1)
     if (!last && !hardState) return
     if (this.#records >= this.#segmentRecordsMax) {
@@ -168,13 +168,13 @@ export class Wal {
 /** Rebuilds the log and the hard state from WAL records, in the order they were written. */
 class Replay {
   #state: HardState = { term: 0, vote: 0, commit: 0 }
-  #entries: Entry[] = []
+  #entries: RaftLogEntry[] = []
   /** The log index of `#entries[0]`. */
   #first = 0
   /** Whether the replayed entries are consistent with the snapshot that was passed to `finish`. */
   matchesSnapshot = true
 
-  apply(record: Entry | WalMark): void {
+  apply(record: RaftLogEntry | WalMark): void {
     if (!('mark' in record)) this.#append(record)
     else if (record.mark === 'restart') this.#entries = []
     else this.#state = { term: record.term, vote: record.vote, commit: record.commit }
@@ -198,7 +198,7 @@ class Replay {
   }
 
   /** Appends an entry, discarding any earlier entries with the same or a higher index (D3). */
-  #append(entry: Entry): void {
+  #append(entry: RaftLogEntry): void {
     const at = entry.index - this.#first
     if (this.#entries.length === 0 || at < 0) {
       this.#entries = [entry]

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { StreamEnd } from '../../sim/network'
 import { KvStore } from './mvcc/store'
-import type { WatchEvent, WatchMessage, WatchRequest } from './rpc'
+import type { EtcdEvent, WatchMessage, WatchRequest } from './rpc'
 import { WatchHub } from './watch-hub'
 
 /** A fake stream that records the messages sent to the client. */
@@ -18,7 +18,7 @@ class FakeStream implements StreamEnd {
   close() {
     this.open = false
   }
-  get events(): readonly WatchEvent[] {
+  get events(): readonly EtcdEvent[] {
     return this.messages.flatMap((m) => (m.type === 'events' ? m.events : []))
   }
 }
@@ -59,9 +59,9 @@ const request: fc.Arbitrary<WatchRequest> = fc.record({
   noDelete: fc.boolean(),
 })
 
-function expected(store: KvStore, r: WatchRequest, from: number): WatchEvent[] {
+function expected(store: KvStore, r: WatchRequest, from: number): EtcdEvent[] {
   const end = r.rangeEnd === undefined ? `${r.key}\0` : r.rangeEnd === '\0' ? '\uffff' : r.rangeEnd
-  const all: WatchEvent[] = []
+  const all: EtcdEvent[] = []
   for (let at = from; at <= store.revision; at++) all.push(...store.eventsAt(at))
   return all
     .filter(

@@ -5,7 +5,7 @@ import type { KvStore } from './mvcc/store'
 import {
   type WatchClosed,
   type WatchCommand,
-  type WatchEvent,
+  type EtcdEvent,
   type WatchMessage,
   type WatchRequest,
   watchAckEvents,
@@ -44,7 +44,7 @@ interface Group {
   readonly request: WatchRequest
   readonly watchers: Set<Watcher>
   /** The events for this group of watchers since the last flush. Undefined if there are none. */
-  pending: WatchEvent[] | undefined
+  pending: EtcdEvent[] | undefined
 }
 
 /**
@@ -102,8 +102,8 @@ export class WatchHub {
   }
 
   /** Queues the events of one committed revision. `flush` sends them. */
-  add(events: readonly WatchEvent[]): void {
-    for (let i = 0; i < events.length; i++) this.#addEvent(events[i] as WatchEvent)
+  add(events: readonly EtcdEvent[]): void {
+    for (let i = 0; i < events.length; i++) this.#addEvent(events[i] as EtcdEvent)
   }
 
   /** Sends all queued events, in one message per watcher. */
@@ -148,7 +148,7 @@ export class WatchHub {
     return [...this.#groups.values()].flatMap((group) => [...group.watchers])
   }
 
-  #addEvent(event: WatchEvent): void {
+  #addEvent(event: EtcdEvent): void {
     const { key } = event.kv
     const sorted = this.#sorted
     let low = 0
@@ -175,10 +175,10 @@ export class WatchHub {
     }
   }
 
-  #deliver(watcher: Watcher, events: readonly WatchEvent[]): void {
+  #deliver(watcher: Watcher, events: readonly EtcdEvent[]): void {
     const { revision } = this.#store
     let due = events
-    if (watcher.next > (events[0] as WatchEvent).kv.modRevision) {
+    if (watcher.next > (events[0] as EtcdEvent).kv.modRevision) {
       due = events.filter((event) => event.kv.modRevision >= watcher.next)
       if (due.length === 0) return
     }
@@ -197,7 +197,7 @@ export class WatchHub {
       this.#cancel(watcher, { reason: 'compacted', compactRevision })
       return
     }
-    let batch: WatchEvent[] = []
+    let batch: EtcdEvent[] = []
     for (let at = watcher.next; at <= revision; at++) {
       for (const event of this.#store.eventsAt(at)) {
         const { key } = event.kv
@@ -215,7 +215,7 @@ export class WatchHub {
     if (watcher.synced && watcher.progressRequested) this.#sendProgress(watcher)
   }
 
-  #send(watcher: Watcher, events: readonly WatchEvent[], revision: number): void {
+  #send(watcher: Watcher, events: readonly EtcdEvent[], revision: number): void {
     watcher.next = revision + 1
     watcher.inFlight += events.length
     watcher.busy = true
@@ -275,11 +275,11 @@ export class WatchHub {
   }
 }
 
-function passesFilters(request: WatchRequest, event: WatchEvent): boolean {
+function passesFilters(request: WatchRequest, event: EtcdEvent): boolean {
   return event.type === 'put' ? !request.noPut : !request.noDelete
 }
 
-function applyPrevKvOption(request: WatchRequest, event: WatchEvent): WatchEvent {
+function applyPrevKvOption(request: WatchRequest, event: EtcdEvent): EtcdEvent {
   return request.prevKv ? event : withoutPrevious(event)
 }
 

@@ -1,5 +1,5 @@
 // Membership change types, after etcd-io/raft's `raftpb/confchange.go`.
-import type { ConfState, Entry } from './types'
+import type { ConfState, RaftLogEntry } from './types'
 
 export const EMPTY_CONF_STATE: ConfState = Object.freeze({
   voters: [],
@@ -69,7 +69,7 @@ export function asV2(change: ConfChange): ConfChangeV2 {
  * Returns the conf change in an entry, or undefined for a normal entry. A conf change entry without
  * data leaves the joint configuration.
  */
-export function confChangeOf(entry: Pick<Entry, 'type' | 'data'>): ConfChange | undefined {
+export function confChangeOf(entry: Pick<RaftLogEntry, 'type' | 'data'>): ConfChange | undefined {
   if (entry.type === 'normal') return undefined
   return entry.data === undefined ? LEAVE_JOINT : (entry.data as ConfChange)
 }

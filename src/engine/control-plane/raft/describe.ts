@@ -4,8 +4,8 @@ import { hex } from './invariant'
 import { isLocalTarget } from './message'
 import type { ConfState } from './types'
 import {
-  type Entry,
-  type EntryType,
+  type RaftLogEntry,
+  type LogEntryType,
   type HardState,
   LOCAL_APPEND_THREAD,
   type Message,
@@ -18,7 +18,7 @@ import {
 /** Formats an entry's data. The default formatter quotes strings. */
 type EntryFormatter = (data: unknown) => string
 
-const ENTRY_TYPE_NAMES: Readonly<Record<EntryType, string>> = {
+const ENTRY_TYPE_NAMES: Readonly<Record<LogEntryType, string>> = {
   normal: 'EntryNormal',
   confChange: 'EntryConfChange',
   confChangeV2: 'EntryConfChangeV2',
@@ -41,7 +41,7 @@ function describeChanges(changes: readonly ConfChangeSingle[]): string {
 }
 
 /** Formats a conf change in protobuf's text format, as etcd logs it. */
-export function describeConfChange(entry: Pick<Entry, 'type' | 'data'>): string {
+export function describeConfChange(entry: Pick<RaftLogEntry, 'type' | 'data'>): string {
   const change = confChangeOf(entry)
   if (change === undefined) return ''
   if (!isConfChangeV2(change)) return `type:${change.type} node_id:${change.nodeId}`
@@ -72,14 +72,14 @@ function describeSnapshot(snapshot: Snapshot): string {
   return `Index:${index} Term:${term} ConfState:${describeConfState(confState)}`
 }
 
-function describeEntry(entry: Entry, format: EntryFormatter = quoteData): string {
+function describeEntry(entry: RaftLogEntry, format: EntryFormatter = quoteData): string {
   const change = confChangeOf(entry)
   const text = change === undefined ? format(entry.data) : describeChanges(asV2(change).changes)
   return `${entry.term}/${entry.index} ${ENTRY_TYPE_NAMES[entry.type]}${text === '' ? '' : ` ${text}`}`
 }
 
 /** Formats log entries, one per line, each with a trailing newline. */
-export function describeEntries(entries: readonly Entry[], format?: EntryFormatter): string {
+export function describeEntries(entries: readonly RaftLogEntry[], format?: EntryFormatter): string {
   return entries.map((entry) => `${describeEntry(entry, format)}\n`).join('')
 }
 

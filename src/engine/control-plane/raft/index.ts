@@ -13,14 +13,14 @@ export {
 export { describeMessage, describeReady } from './describe'
 export { RaftInvariantError } from './invariant'
 export { MemoryStorage } from './log/memory-storage'
-export type { Logger } from './logger'
+export type { RaftLogger } from './logger'
 export { makeMessage } from './message'
-export { type Peer, RawNode, type Status } from './raw-node'
+export { type InitialMember, RawNode, type RaftStatus } from './raw-node'
 export type { Progress } from './tracker/progress'
 export {
   type Config,
   type ConfState,
-  type Entry,
+  type RaftLogEntry,
   type EntrySize,
   type HardState,
   LOCAL_APPEND_THREAD,
@@ -35,5 +35,5 @@ export {
   type Snapshot,
   type SoftState,
   type StepError,
-  type Storage,
+  type RaftStorage,
 } from './types'

@@ -1,7 +1,7 @@
 // Builds and classifies Raft messages. The predicates are those in etcd-io/raft's `util.go`.
 import { panic } from './invariant'
 import {
-  type Entry,
+  type RaftLogEntry,
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
   type Message,
@@ -9,7 +9,7 @@ import {
   type Snapshot,
 } from './types'
 
-export const NO_ENTRIES: readonly Entry[] = Object.freeze([])
+export const NO_ENTRIES: readonly RaftLogEntry[] = Object.freeze([])
 export const NO_MESSAGES: readonly Message[] = Object.freeze([])
 
 /**
@@ -27,7 +27,7 @@ export interface MessageFields {
   readonly term?: number
   readonly logTerm?: number
   readonly index?: number
-  readonly entries?: readonly Entry[]
+  readonly entries?: readonly RaftLogEntry[]
   readonly commit?: number
   readonly vote?: number
   readonly snapshot?: Snapshot
@@ -92,7 +92,7 @@ export function makeHeartbeat(
 export function makeAppend(
   route: Pick<Message, 'from' | 'to' | 'term'>,
   previous: Pick<Message, 'index' | 'logTerm'>,
-  entries: readonly Entry[],
+  entries: readonly RaftLogEntry[],
   commit: number,
   context: unknown,
 ): Message {

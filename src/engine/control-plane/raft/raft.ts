@@ -1,7 +1,7 @@
 import { hex, panic } from './invariant'
 import { countEntries } from './log/entry-size'
 import { RaftLog } from './log/raft-log'
-import type { Logger } from './logger'
+import type { RaftLogger } from './logger'
 import { type MessageFields, makeAppendAck, makeMessage } from './message'
 import { ReadOnly } from './read-only'
 import { Progress } from './tracker/progress'
@@ -27,7 +27,7 @@ export class Raft {
   readonly log: RaftLog
   readonly tracker: ProgressTracker
   readonly readOnly = new ReadOnly()
-  readonly logger: Logger | undefined
+  readonly logger: RaftLogger | undefined
   readonly options: Required<
     Pick<
       Config,

@@ -3,20 +3,20 @@ import {
   type Config,
   type ConfState,
   EMPTY_CONF_STATE,
-  type Entry,
+  type RaftLogEntry,
   MemoryStorage,
   type Message,
   type MessageType,
   makeMessage,
   NONE,
-  type Peer,
+  type InitialMember,
   type ProposeError,
   RaftInvariantError,
   RawNode,
   type ReadState,
   type Ready,
   type StepError,
-  type Storage,
+  type RaftStorage,
 } from './index'
 
 function confStateOf(voters: number[], learners: number[] = []): ConfState {
@@ -66,7 +66,7 @@ class Group {
     return messages
   }
 
-  apply(id: number, entry: Entry): void {
+  apply(id: number, entry: RaftLogEntry): void {
     if (entry.type === 'normal') this.applied[id - 1]!.push(entry.data)
     else this.node(id).applyConfChange(entry.data as Parameters<RawNode['applyConfChange']>[0])
   }
@@ -103,7 +103,7 @@ class Group {
   }
 }
 
-function configOf(id: number, storage: Storage, options: Partial<Config>): Config {
+function configOf(id: number, storage: RaftStorage, options: Partial<Config>): Config {
   const ticks = { electionTick: 10, heartbeatTick: 1, checkQuorum: false, preVote: false }
   return { id, storage, random: () => 0, ...ticks, ...options }
 }
@@ -335,7 +335,7 @@ describe('the RawNode interface', () => {
   it('bootstraps a new cluster from its peers', () => {
     const storage = new MemoryStorage()
     const node = new RawNode(configOf(1, storage, {}))
-    const peers: Peer[] = [{ id: 1 }, { id: 2 }]
+    const peers: InitialMember[] = [{ id: 1 }, { id: 2 }]
     node.bootstrap(peers)
     const rd = node.ready()
     expect(rd.entries.map((entry) => entry.type)).toEqual(['confChange', 'confChange'])

@@ -25,7 +25,7 @@ import type { Progress } from './tracker/progress'
 import type { ConfState } from './types'
 import {
   type Config,
-  type Entry,
+  type RaftLogEntry,
   type HardState,
   type Message,
   NONE,
@@ -41,12 +41,12 @@ import {
 const NO_READ_STATES: readonly ReadState[] = Object.freeze([])
 
 /** A member of a new cluster's initial configuration. */
-export interface Peer {
+export interface InitialMember {
   readonly id: number
   readonly context?: unknown
 }
 
-export interface Status {
+export interface RaftStatus {
   readonly id: number
   readonly term: number
   readonly vote: number
@@ -75,7 +75,7 @@ export class RawNode {
   #hardState: HardState
   #stepsOnAdvance: Message[] = []
   /** The committed entries of the last `Ready`, which the next `advance()` marks as applied. */
-  #appliedOnAdvance: readonly Entry[] = NO_ENTRIES
+  #appliedOnAdvance: readonly RaftLogEntry[] = NO_ENTRIES
   #readyTaken = false
 
   /** Restores the member from `config.storage`. Throws if the configuration is invalid. */
@@ -103,7 +103,7 @@ export class RawNode {
    * Starts a new cluster on empty storage: appends and applies one AddNode entry per peer, all
    * committed at term 1. Every initial member must call it with the same peers.
    */
-  bootstrap(peers: readonly Peer[]): void {
+  bootstrap(peers: readonly InitialMember[]): void {
     const r = this.#raft
     if (peers.length === 0) throw new Error('must provide at least one peer to Bootstrap')
     if (r.log.lastIndex() !== 0) throw new Error("can't bootstrap a nonempty Storage")
@@ -265,10 +265,10 @@ export class RawNode {
   }
 
   #outgoing(
-    entries: readonly Entry[],
+    entries: readonly RaftLogEntry[],
     hardState: HardState | undefined,
     snapshot: Snapshot | undefined,
-    committedEntries: readonly Entry[],
+    committedEntries: readonly RaftLogEntry[],
   ): readonly Message[] {
     const r = this.#raft
     const messages = r.messages
@@ -370,7 +370,7 @@ export class RawNode {
     return this.#raft.tracker.get(id)?.match ?? 0
   }
 
-  status(): Status {
+  status(): RaftStatus {
     const r = this.#raft
     const progress = new Map<number, Progress>()
     if (r.state === 'StateLeader') {

@@ -4,16 +4,16 @@ import { payloadSize } from './log/entry-size'
 import { COMMIT_ONLY, makeAppend, makeHeartbeat, NO_ENTRIES } from './message'
 import type { Raft } from './raft'
 import type { Progress } from './tracker/progress'
-import type { Entry } from './types'
+import type { RaftLogEntry } from './types'
 
 /** A proposed log entry. The leader adds the term and the index. */
-export type Proposal = Pick<Entry, 'type' | 'data'>
+export type ProposedEntry = Pick<RaftLogEntry, 'type' | 'data'>
 
 /**
  * Appends entries to the leader's log. Returns false if they would exceed
  * `maxUncommittedEntriesSize`.
  */
-export function appendEntries(r: Raft, proposals: readonly Proposal[]): boolean {
+export function appendEntries(r: Raft, proposals: readonly ProposedEntry[]): boolean {
   const last = r.log.lastIndex()
   const entries = proposals.map(({ type, data }, i) => ({
     term: r.term,
@@ -81,7 +81,7 @@ export function maybeSendAppend(
   const prevIndex = pr.next - 1
   const prevTerm = r.log.term(prevIndex)
   if (typeof prevTerm === 'string') return maybeSendSnapshot(r, to, pr)
-  let entries: readonly Entry[] = NO_ENTRIES
+  let entries: readonly RaftLogEntry[] = NO_ENTRIES
   if (pr.state !== 'StateReplicate' || !pr.inflights.full) {
     const found = r.log.entries(pr.next, r.options.maxSizePerMsg)
     if (typeof found === 'string') return maybeSendSnapshot(r, to, pr)

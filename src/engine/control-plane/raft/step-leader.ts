@@ -9,7 +9,7 @@ import {
   broadcastHeartbeat,
   maybeCommit,
   maybeSendAppend,
-  type Proposal,
+  type ProposedEntry,
 } from './replication'
 import { describeConfig } from './tracker/config'
 import type { Progress } from './tracker/progress'
@@ -82,7 +82,7 @@ function checkQuorum(r: Raft): void {
  * Appends proposals to the log and replicates them (R11, R15). Drops them if this member has been
  * removed, is transferring leadership, or has too many uncommitted entries.
  */
-export function propose(r: Raft, proposals: readonly Proposal[]): StepError | undefined {
+export function propose(r: Raft, proposals: readonly ProposedEntry[]): StepError | undefined {
   if (proposals.length === 0) panic(`${hex(r.id)} stepped empty MsgProp`)
   if (r.tracker.get(r.id) === undefined) return 'raft proposal dropped'
   if (r.leadTransferee !== NONE) {
@@ -96,11 +96,11 @@ export function propose(r: Raft, proposals: readonly Proposal[]): StepError | un
   return undefined
 }
 
-const EMPTY_PROPOSAL: Proposal = { type: 'normal', data: undefined }
+const EMPTY_PROPOSAL: ProposedEntry = { type: 'normal', data: undefined }
 
 /** Replaces each conf change that is not allowed right now with an empty entry. */
-function admitConfChanges(r: Raft, proposals: readonly Proposal[]): readonly Proposal[] {
-  let admitted: Proposal[] | undefined
+function admitConfChanges(r: Raft, proposals: readonly ProposedEntry[]): readonly ProposedEntry[] {
+  let admitted: ProposedEntry[] | undefined
   for (const [i, proposal] of proposals.entries()) {
     if (proposal.type === 'normal') continue
     const error = validateConfChange(r, proposal)
@@ -118,7 +118,7 @@ function admitConfChanges(r: Raft, proposals: readonly Proposal[]): readonly Pro
   return admitted ?? proposals
 }
 
-function validateConfChange(r: Raft, proposal: Proposal): string | undefined {
+function validateConfChange(r: Raft, proposal: ProposedEntry): string | undefined {
   const change = confChangeOf(proposal)
   if (change === undefined) return undefined
   if (r.pendingConfIndex > r.log.applied) {

@@ -7,7 +7,7 @@ import { stepCandidate } from './step-candidate'
 import { stepFollower } from './step-follower'
 import { propose, stepLeader } from './step-leader'
 import { describeConfig } from './tracker/config'
-import { type Entry, type Message, NONE, type Snapshot, type StepError } from './types'
+import { type RaftLogEntry, type Message, NONE, type Snapshot, type StepError } from './types'
 
 /**
  * Processes one message: first the term rules (Raft 5.1), then the step function of the current
@@ -102,7 +102,7 @@ function receiveLowerTerm(r: Raft, m: Message): void {
 }
 
 /** Records that the application has applied these entries, as a MsgStorageApplyResp reports. */
-export function entriesApplied(r: Raft, entries: readonly Entry[]): void {
+export function entriesApplied(r: Raft, entries: readonly RaftLogEntry[]): void {
   const last = entries.at(-1)
   if (last === undefined) return
   appliedTo(r, last.index, totalSize(entries, r.entrySize))

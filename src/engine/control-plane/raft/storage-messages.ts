@@ -3,7 +3,7 @@
 import { makeMessage } from './message'
 import type { Raft } from './raft'
 import {
-  type Entry,
+  type RaftLogEntry,
   type HardState,
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
@@ -17,7 +17,7 @@ import {
  */
 export function storageAppendMessage(
   r: Raft,
-  entries: readonly Entry[],
+  entries: readonly RaftLogEntry[],
   hardState: HardState | undefined,
   snapshot: Snapshot | undefined,
 ): Message | undefined {
@@ -71,7 +71,7 @@ export function storageAppendResponse(
 }
 
 /** Builds the MsgStorageApply that passes committed entries to the local apply thread. */
-export function storageApplyMessage(r: Raft, entries: readonly Entry[]): Message {
+export function storageApplyMessage(r: Raft, entries: readonly RaftLogEntry[]): Message {
   return makeMessage({
     type: 'MsgStorageApply',
     to: LOCAL_APPLY_THREAD,
@@ -81,7 +81,7 @@ export function storageApplyMessage(r: Raft, entries: readonly Entry[]): Message
   })
 }
 
-function storageApplyResponse(r: Raft, entries: readonly Entry[]): Message {
+function storageApplyResponse(r: Raft, entries: readonly RaftLogEntry[]): Message {
   return makeMessage({
     type: 'MsgStorageApplyResp',
     to: r.id,

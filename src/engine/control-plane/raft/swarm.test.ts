@@ -4,7 +4,7 @@ import {
   type ConfChangeSingle,
   type ConfState,
   confChangeOf,
-  type Entry,
+  type RaftLogEntry,
   type HardState,
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
@@ -50,7 +50,7 @@ interface Read {
   readonly atLeast: number
 }
 
-function mix(digest: number, entry: Entry): number {
+function mix(digest: number, entry: RaftLogEntry): number {
   const value = typeof entry.data === 'number' ? entry.data : entry.type.length
   return (Math.imul(digest, 31) + entry.index * 7 + entry.term * 13 + value) | 0
 }
@@ -59,7 +59,7 @@ function mix(digest: number, entry: Entry): number {
 class Checker {
   readonly leaders = new Map<number, number>()
   readonly votes = new Map<string, number>()
-  readonly committed: Entry[] = []
+  readonly committed: RaftLogEntry[] = []
   readonly digests = new Map<number, number>()
   maxCommit = 1
 
@@ -78,7 +78,7 @@ class Checker {
     this.votes.set(key, candidate)
   }
 
-  apply(id: number, entry: Entry, digest: number): void {
+  apply(id: number, entry: RaftLogEntry, digest: number): void {
     const existing = this.committed[entry.index]
     if (existing !== undefined && (existing.term !== entry.term || existing.data !== entry.data)) {
       throw new Error(`R4, R13: ${id} applied another entry at ${entry.index}`)
@@ -167,7 +167,7 @@ class Machine {
     return true
   }
 
-  persist(hard: HardState | undefined, entries: readonly Entry[], snapshot?: Snapshot): void {
+  persist(hard: HardState | undefined, entries: readonly RaftLogEntry[], snapshot?: Snapshot): void {
     if (snapshot !== undefined) this.storage.applySnapshot(snapshot)
     this.storage.append(entries)
     if (hard === undefined) return
@@ -185,7 +185,7 @@ class Machine {
     this.state = state
   }
 
-  apply(entries: readonly Entry[]): void {
+  apply(entries: readonly RaftLogEntry[]): void {
     for (const entry of entries) {
       // With two storage threads, a snapshot can overtake older MsgStorageApply messages.
       if (this.swarm.options.asyncStorageWrites && entry.index <= this.state.index) continue
@@ -561,8 +561,8 @@ function checkMatching(a: MemoryStorage, b: MemoryStorage): void {
   let matched = false
   const last = Math.min(a.lastIndex(), b.lastIndex())
   for (let i = last; i >= Math.max(a.firstIndex(), b.firstIndex()); i--) {
-    const [left] = a.entries(i, i + 1, 1) as Entry[]
-    const [right] = b.entries(i, i + 1, 1) as Entry[]
+    const [left] = a.entries(i, i + 1, 1) as RaftLogEntry[]
+    const [right] = b.entries(i, i + 1, 1) as RaftLogEntry[]
     const equal = left!.term === right!.term
     if (equal && left!.data !== right!.data) throw new Error(`R3: data differ at ${i}`)
     if (matched && !equal) throw new Error(`R3: logs differ at ${i} below a match`)

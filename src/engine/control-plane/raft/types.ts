@@ -1,5 +1,5 @@
 // Raft's public types, after etcd-io/raft's `raftpb`, `Config`, `Ready` and `Storage`.
-import type { Logger } from './logger'
+import type { RaftLogger } from './logger'
 
 /** The placeholder id for no leader, no vote or no member. Real member ids start at 1. */
 export const NONE = 0
@@ -9,13 +9,13 @@ export const LOCAL_APPEND_THREAD = -1
 /** The destination of MsgStorageApply when `asyncStorageWrites` is on. */
 export const LOCAL_APPLY_THREAD = -2
 
-export type EntryType = 'normal' | 'confChange' | 'confChangeV2'
+export type LogEntryType = 'normal' | 'confChange' | 'confChangeV2'
 
 /** One entry of the Raft log. `data` is passed by reference, and is undefined in an empty entry. */
-export interface Entry {
+export interface RaftLogEntry {
   readonly term: number
   readonly index: number
-  readonly type: EntryType
+  readonly type: LogEntryType
   readonly data: unknown
 }
 
@@ -80,7 +80,7 @@ export interface Message {
   readonly term: number
   readonly logTerm: number
   readonly index: number
-  readonly entries: readonly Entry[]
+  readonly entries: readonly RaftLogEntry[]
   readonly commit: number
   readonly vote: number
   readonly snapshot?: Snapshot
@@ -109,9 +109,9 @@ export interface Ready {
   readonly softState?: SoftState
   readonly hardState?: HardState
   readonly readStates: readonly ReadState[]
-  readonly entries: readonly Entry[]
+  readonly entries: readonly RaftLogEntry[]
   readonly snapshot?: Snapshot
-  readonly committedEntries: readonly Entry[]
+  readonly committedEntries: readonly RaftLogEntry[]
   readonly messages: readonly Message[]
   readonly mustSync: boolean
 }
@@ -122,12 +122,12 @@ export type StorageError = 'compacted' | 'unavailable'
  * Raft's read access to the stable log. An implementation must not mutate entries that it has
  * returned.
  */
-export interface Storage {
+export interface RaftStorage {
   initialState(): { readonly hardState: HardState; readonly confState: ConfState }
   /**
    * Returns the entries in [lo, hi), limited to a total size of `maxSize`, but always at least one.
    */
-  entries(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError
+  entries(lo: number, hi: number, maxSize: number): readonly RaftLogEntry[] | StorageError
   /** Returns the term of entry `i`, which must be in [firstIndex() - 1, lastIndex()]. */
   term(i: number): number | StorageError
   firstIndex(): number
@@ -140,7 +140,7 @@ export interface Storage {
 }
 
 /** Returns an entry's size, in the unit that all size limits use, such as bytes. */
-export type EntrySize = (entry: Entry) => number
+export type EntrySize = (entry: RaftLogEntry) => number
 
 export interface Config {
   readonly id: number
@@ -151,7 +151,7 @@ export interface Config {
   readonly electionTick: number
   /** The number of ticks between the leader's heartbeats. It must be less than `electionTick`. */
   readonly heartbeatTick: number
-  readonly storage: Storage
+  readonly storage: RaftStorage
   /** The last index that the application has applied. Set it only when restarting. */
   readonly applied?: number
   /**
@@ -189,7 +189,7 @@ export interface Config {
    * count entries.
    */
   readonly entrySize?: EntrySize
-  readonly logger?: Logger
+  readonly logger?: RaftLogger
 }
 
 /** The proposal was dropped. The proposer can retry it, on this member or another. */

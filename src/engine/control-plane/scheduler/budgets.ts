@@ -8,7 +8,7 @@ import type { ClusterInfo } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
 /** The parts of a PodDisruptionBudget that preemption uses. */
-export interface Budget {
+export interface DisruptionBudget {
   readonly namespace: string
   readonly selector: Requirements
   readonly disruptionsAllowed: number
@@ -20,8 +20,8 @@ export interface Budget {
  * Returns the PodDisruptionBudgets of the namespaces that have pods on a node. A budget with a
  * missing or empty selector is ignored.
  */
-export function budgetsFor({ listers }: ClusterInfo, node: NodeInfo): readonly Budget[] {
-  const budgets: Budget[] = []
+export function budgetsFor({ listers }: ClusterInfo, node: NodeInfo): readonly DisruptionBudget[] {
+  const budgets: DisruptionBudget[] = []
   const namespaces = new Set<string>()
   for (const { pod } of node.pods.values()) namespaces.add(pod.metadata.namespace ?? '')
   for (const namespace of namespaces) {
@@ -35,7 +35,7 @@ export function budgetsFor({ listers }: ClusterInfo, node: NodeInfo): readonly B
   return budgets
 }
 
-function covers(budget: Budget, { metadata }: Pod): boolean {
+function covers(budget: DisruptionBudget, { metadata }: Pod): boolean {
   return (
     budget.namespace === metadata.namespace &&
     matchesLabels(budget.selector, metadata.labels) &&
@@ -48,7 +48,7 @@ function covers(budget: Budget, { metadata }: Pod): boolean {
  * `filterPodsWithPDBViolation`. The pods use up the allowed disruptions in the order given.
  */
 export function partitionByBudgetViolation(
-  budgets: readonly Budget[],
+  budgets: readonly DisruptionBudget[],
   pods: readonly PodInfo[],
 ): { readonly protectedPods: readonly PodInfo[]; readonly others: readonly PodInfo[] } {
   const remaining = budgets.map(({ disruptionsAllowed }) => disruptionsAllowed)

@@ -8,7 +8,7 @@ import type { Profile } from './profile'
  * The weighted scores of the feasible nodes. `points` has a row for each plugin and a column for
  * each node.
  */
-export interface Scores {
+export interface NodeScores {
   readonly plugins: readonly string[]
   readonly points: readonly (readonly number[])[]
   /** Each node's total score over all plugins. */
@@ -35,7 +35,7 @@ export interface SchedulingDecision {
   /** Whether filtering stopped early, because enough nodes were feasible. */
   readonly isPartial: boolean
   /** The scores of the feasible nodes. Undefined if fewer than two nodes were feasible. */
-  readonly scores: Scores | undefined
+  readonly scores: NodeScores | undefined
 }
 
 /** The node rejections of one cycle. The map of all rejections is built lazily. */
@@ -56,7 +56,7 @@ class MutableDecision implements SchedulingDecision {
   error?: string
   podRejection: SchedulingDecision['podRejection']
   feasible: readonly NodeInfo[] = none
-  scores: Scores | undefined
+  scores: NodeScores | undefined
   isPartial = false
   readonly rejections = new Rejections()
 
@@ -160,7 +160,7 @@ export class SchedulingCycle {
     return feasible
   }
 
-  #scoreNodes(pod: PodInfo, feasible: readonly NodeInfo[], cluster: ClusterInfo): Scores {
+  #scoreNodes(pod: PodInfo, feasible: readonly NodeInfo[], cluster: ClusterInfo): NodeScores {
     const names: string[] = []
     const points: number[][] = []
     const totals = new Array<number>(feasible.length).fill(0)

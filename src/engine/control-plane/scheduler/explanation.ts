@@ -1,7 +1,7 @@
 // Summarizes a scheduling decision for the cause record, which keeps thousands of them.
-import { constraintPlugins, type Rule } from '../../client/rules'
+import { constraintPlugins, type DecisionRule } from '../../client/rules'
 import type { Decision, DecisionTable } from '../../sim/causes'
-import type { SchedulingDecision, Scores } from './cycle'
+import type { SchedulingDecision, NodeScores } from './cycle'
 import { formatReasonCounts } from './diagnosis'
 import type { Rejection } from './framework'
 
@@ -27,7 +27,7 @@ export function explainPlacement(
   return { saw: `${fit}, and ${result}`, rule, table }
 }
 
-function placementRule(filtered: SchedulingDecision['filtered']): Rule | undefined {
+function placementRule(filtered: SchedulingDecision['filtered']): DecisionRule | undefined {
   for (const [, { plugin }] of filtered) {
     const found = constraintPlugins.find((one) => one === plugin)
     if (found) return { kind: 'constraint', plugin: found }
@@ -64,7 +64,7 @@ const filterColumns = ['Node', 'Result']
 /** Lists the best nodes, the chosen one first, and counts the nodes that have the highest score. */
 function scoreTable(
   { node, feasible }: SchedulingDecision,
-  { plugins, points, totals }: Scores,
+  { plugins, points, totals }: NodeScores,
 ): { readonly table: DecisionTable; readonly tied: number } {
   const totalOf = (index: number) => totals[index] as number
   const chosen = feasible.findIndex(({ name }) => name === node)

@@ -13,9 +13,9 @@ import {
 } from '../../client/leader-election'
 import type { ClientLimit } from '../../client/rate-limit'
 import { SeriesRecorder } from '../../client/series-recorder'
-import { type Cause, type Decision, mergeCauses, unknownCause } from '../../sim/causes'
+import { type EventCause, type Decision, mergeCauses, unknownCause } from '../../sim/causes'
 import { LazyModule } from '../../sim/lazy-module'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Future, type Task, wait } from '../../sim/task'
 import { PodBinder, type PreBind, type SchedulingFailure } from './binder'
 import { SchedulerCache } from './cache'
@@ -28,7 +28,7 @@ import { type PodInfo, podInfo } from './node-info'
 import { runPostFilter } from './post-filter'
 import type { Preemption } from './preemption'
 import { defaultProfile, type Profile } from './profile'
-import { type Backoff, hasSchedulingGates, SchedulingQueue } from './queue'
+import { type QueueBackoff, hasSchedulingGates, SchedulingQueue } from './queue'
 import { isScaledDown } from './resources'
 import { VolumeBinder } from './volume-binder'
 
@@ -37,7 +37,7 @@ export interface SchedulerSettings {
   readonly profiles?: readonly Profile[]
   /** False turns leader election off. */
   readonly election?: Partial<ElectionOptions> | false
-  readonly backoff?: Backoff
+  readonly backoff?: QueueBackoff
 }
 
 export interface SchedulerOptions extends SchedulerSettings {
@@ -65,7 +65,7 @@ export function kubeScheduler(options: SchedulerOptions): ProcessFactory {
   return (env) => new KubeScheduler(env, options)
 }
 
-export class KubeScheduler implements Process {
+export class KubeScheduler implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #cache: SchedulerCache
   readonly #queue: SchedulingQueue
@@ -76,7 +76,7 @@ export class KubeScheduler implements Process {
   readonly #election: LeaderElection | undefined
   readonly #decisions = new DecisionLog()
   /** The change that requeued each unschedulable pod, by uid, until its next attempt. */
-  readonly #wakeCauses = new Map<string, Cause>()
+  readonly #wakeCauses = new Map<string, EventCause>()
   #devicesLoader: Future<void> | undefined
 
   constructor(env: ProcessEnv, options: SchedulerOptions) {

@@ -33,7 +33,7 @@ export interface PodClaims {
 }
 
 /** How a pod's unbound claims get their volumes on one node. */
-export interface PodVolumes {
+export interface VolumeBindings {
   readonly bindings: readonly {
     readonly claim: PersistentVolumeClaim
     readonly volume: PersistentVolume
@@ -77,8 +77,8 @@ export function findPodVolumes(
   { delayed }: PodClaims,
   node: Node,
   listers: SchedulerListers,
-): PodVolumes | string {
-  const bindings: PodVolumes['bindings'][number][] = []
+): VolumeBindings | string {
+  const bindings: VolumeBindings['bindings'][number][] = []
   const provisions: PersistentVolumeClaim[] = []
   const isUsable = (volume: PersistentVolume) =>
     isAccessibleFrom(volume, node) && !bindings.some((binding) => binding.volume === volume)

@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { Random } from '../../sim/random'
 import { SchedulingAttempt } from './attempt'
-import { type Budget, budgetsFor, partitionByBudgetViolation } from './budgets'
+import { type DisruptionBudget, budgetsFor, partitionByBudgetViolation } from './budgets'
 import type { SchedulingCycle, SchedulingDecision } from './cycle'
 import type { PreemptionOutcome } from './diagnosis'
 import type { ClusterInfo } from './framework'
@@ -59,7 +59,7 @@ function mostImportantFirst(pods: readonly PodInfo[]): PodInfo[] {
 function selectVictimsOnNode(
   attempt: SchedulingAttempt,
   node: NodeInfo,
-  budgets: readonly Budget[],
+  budgets: readonly DisruptionBudget[],
 ): Victims | readonly string[] {
   const priority = priorityOf(attempt.pod.pod)
   const lower = [...node.pods.values()].filter(({ pod }) => priorityOf(pod) < priority)

@@ -6,9 +6,9 @@ import { Heap } from './heap'
 import { type PodInfo, podInfo, priorityOf, withUpdatedPod } from './node-info'
 
 /** `podInitialBackoffSeconds` and `podMaxBackoffSeconds`. */
-export type Backoff = { readonly initial: Micros; readonly max: Micros }
+export type QueueBackoff = { readonly initial: Micros; readonly max: Micros }
 
-const defaultBackoff: Backoff = { initial: seconds(1), max: seconds(10) }
+const defaultBackoff: QueueBackoff = { initial: seconds(1), max: seconds(10) }
 /** Pods whose backoff expires within the same window of this length are ordered by priority. */
 const backoffWindow: Micros = seconds(1)
 /**
@@ -66,7 +66,7 @@ export class SchedulingQueue {
   #sequence = 0
   readonly #startedAt: Micros
   readonly #isGated: (pod: Pod) => boolean
-  readonly #backoff: Backoff
+  readonly #backoff: QueueBackoff
 
   /** `isGated` runs the PreEnqueue plugins. */
   constructor(clock: Clock, isGated = hasSchedulingGates, backoff = defaultBackoff) {
@@ -298,7 +298,7 @@ function updatePodInfo(info: PodInfo, pod: Pod): PodInfo {
   return same ? withUpdatedPod(info, pod) : podInfo(pod)
 }
 
-function backoffDuration({ attempts }: QueuedPodInfo, { initial, max }: Backoff): Micros {
+function backoffDuration({ attempts }: QueuedPodInfo, { initial, max }: QueueBackoff): Micros {
   const doublings = Math.min(Math.max(attempts - 1, 0), 10)
   return Math.min(initial * 2 ** doublings, max)
 }

@@ -7,10 +7,10 @@ import type { StepStatus } from '../../lab/lessons/lesson-step'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { BeatQueue, type BeatSources, burstWindow, changedPodsMax } from './beat-queue'
-import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
+import { nextStop, type Pace, planPace, type PendingTimer, waitMin } from './plan'
 import { goalSkipEnd } from './step-goal'
-import { blockingWaits, componentTimers, diagnosedWaits, type Timer, type Timers } from './timers'
-import { type PacedAction, UserActions } from './user-actions'
+import { blockingWaits, componentTimers, diagnosedWaits, type SkippableTimer, type Timers } from './timers'
+import { type PacedAction, ActionWatcher } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
 const slowSkip = seconds(30)
@@ -43,7 +43,7 @@ export interface AutoSources extends Omit<BeatSources, 'actions'> {
   commandCount(): number
 }
 
-type TimedWait = Wait & { readonly action: PacedAction }
+type TimedWait = PendingTimer & { readonly action: PacedAction }
 
 /** What the clock does until `untilMs` of wall time, or until a beat or the end of a skip. */
 export interface Tempo {
@@ -52,7 +52,7 @@ export interface Tempo {
 }
 
 /** The wait that is skipped without a lead: `next` on request, or the one that stopped for a hold. */
-type Requested = Wait | 'next' | undefined
+type Requested = PendingTimer | 'next' | undefined
 
 /** What Auto does with the clock. A transition replaces the whole phase. */
 type Phase = Readonly<
@@ -61,14 +61,14 @@ type Phase = Readonly<
   /** Real time. `action` is the user's latest, and `sinceMs` the start of the next skip's lead. */
   | { type: 'play'; action: PacedAction; sinceMs: number; requested: Requested }
   | { type: 'hold'; heldAt: Micros; untilMs: number; sinceMs: number; requested: Requested }
-  | { type: 'skip'; action: PacedAction; wait: Wait; speed: number; commandCount: number }
+  | { type: 'skip'; action: PacedAction; wait: PendingTimer; speed: number; commandCount: number }
 >
 type PhaseOf<T> = Extract<Phase, { type: T }>
 
 /** Paces a run. It only reads the cause record, the diagnosis and the timers, so it can't change the run. */
 export class Auto {
   readonly #sources: AutoSources
-  readonly #actions = new UserActions()
+  readonly #actions = new ActionWatcher()
   readonly #beats: BeatQueue
   #options: AutoOptions = { holdsBeats: false, skipsWaits: 'never' }
   #timers: Timers = {}
@@ -81,7 +81,7 @@ export class Auto {
   /** What Auto has done in the open step since the user's latest input. */
   #inStep: { readonly beganAt: Micros; beatCount: number; hasSkipped?: true } | undefined
   /** The types of the waits that are left to the teacher, also in their last minute. */
-  #teacherWaits: ReadonlySet<Wait['type']> = new Set()
+  #teacherWaits: ReadonlySet<PendingTimer['type']> = new Set()
   #state: AutoState = {}
 
   constructor(sources: AutoSources) {
@@ -197,7 +197,7 @@ export class Auto {
 
   /** Makes the long waits count as watched, so that only a request skips them. */
   #leaveToTeacher(waits: readonly TimedWait[], now: Micros): readonly TimedWait[] {
-    const isLong = ({ type, until, isOpenEnded }: Wait) =>
+    const isLong = ({ type, until, isOpenEnded }: PendingTimer) =>
       type !== 'goal' &&
       !isOpenEnded &&
       (until - now >= teacherWaitMin || this.#teacherWaits.has(type))
@@ -228,7 +228,7 @@ export class Auto {
   }
 
   /** Returns the current phase if it goes on, or else the real time that follows it. */
-  #continue(waits: readonly Wait[], wallMs: number): PhaseOf<'play' | 'skip'> {
+  #continue(waits: readonly PendingTimer[], wallMs: number): PhaseOf<'play' | 'skip'> {
     const [phase, { latest }] = [this.#phase, this.#actions]
     if (phase.type === 'play' && phase.action === latest) return phase
     if (phase.type === 'hold') return this.#play(phase.sinceMs, phase.requested)
@@ -252,11 +252,11 @@ export class Auto {
     return { speed: pace.speed, untilMs: Number.POSITIVE_INFINITY }
   }
 
-  #describe({ type, until, isOpenEnded }: Wait) {
+  #describe({ type, until, isOpenEnded }: PendingTimer) {
     return { type, until: isOpenEnded || this.#step() ? undefined : until }
   }
 
-  #planPace({ sinceMs, requested }: PhaseOf<'play'>, waits: readonly Wait[], wallMs: number): Pace {
+  #planPace({ sinceMs, requested }: PhaseOf<'play'>, waits: readonly PendingTimer[], wallMs: number): Pace {
     const now = this.#sources.now()
     if (now < this.#deferredUntil) return { type: 'play' }
     const step = this.#step()
@@ -351,16 +351,16 @@ const actsByItself = ({ type, object }: Entry) =>
   type === 'autoscaler' || object?.kind.endsWith('Job')
 
 /** Ignores the deadlines, because one can move while its wait goes on. */
-const isAlike = (a: Wait, b: Wait) =>
+const isAlike = (a: PendingTimer, b: PendingTimer) =>
   a.type === b.type && a.isBlocking === b.isBlocking && a.isOpenEnded === b.isOpenEnded
 
-function timedWait(timer: Timer, action: PacedAction, isBlocking: boolean): TimedWait {
+function timedWait(timer: SkippableTimer, action: PacedAction, isBlocking: boolean): TimedWait {
   const { time: actionTime, isWatched } = action
   const skipCount = otherSkips(action, timer.type, timer.until).length
   return { ...timer, isBlocking, action, actionTime, skipCount, isWatched }
 }
 
 /** A skip that was interrupted doesn't count against its own wait. */
-function otherSkips(action: PacedAction, type: Wait['type'], until: Micros): readonly Micros[] {
+function otherSkips(action: PacedAction, type: PendingTimer['type'], until: Micros): readonly Micros[] {
   return action.skips.get(type)?.filter((end) => end !== until) ?? []
 }

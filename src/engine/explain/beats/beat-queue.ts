@@ -10,8 +10,8 @@ import { actorPlace, actorTitle, processPlace } from '../stories/actors'
 import { shorten, shortenVolumeNames } from '../stories/names'
 import { etcdOf, momentOf, objectPlace } from '../stories/rows'
 import type { Topology } from '../stories/topology'
-import { type Decision, decisionOf, userDecisionsOf } from './decisions'
-import { type PacedAction, podKey, type UserActions } from './user-actions'
+import { type ShownDecision, decisionOf, userDecisionsOf } from './decisions'
+import { type PacedAction, podKey, type ActionWatcher } from './user-actions'
 
 /** An action that changes more pods than this gets no beats. */
 export const changedPodsMax = 30
@@ -43,13 +43,13 @@ interface Entry extends PendingBeat {
   readonly key: string
   readonly action: PacedAction
   readonly first: CauseStep
-  readonly decision: Decision
+  readonly decision: ShownDecision
   readonly count: number
   readonly binds: readonly CauseStep[]
 }
 
 export interface BeatSources {
-  readonly actions: UserActions
+  readonly actions: ActionWatcher
   readonly topology: Topology
   /** Returns the other machines whose etcd members can vote for this step's, or have voted for it. */
   votersOf(step: CauseStep): readonly string[]
@@ -98,7 +98,7 @@ export class BeatQueue {
     }
   }
 
-  #add(step: CauseStep, action: PacedAction, decision: Decision): void {
+  #add(step: CauseStep, action: PacedAction, decision: ShownDecision): void {
     const key = `${step.actor} ${decision.topic}`
     const index = this.#entries.findIndex((entry) => entry.key === key && entry.action === action)
     const old = this.#entries[index]
@@ -123,7 +123,7 @@ export class BeatQueue {
   }
 
   /** Returns the entry with one more step. */
-  #gather(entry: Entry, step: CauseStep, decision: Decision): Entry {
+  #gather(entry: Entry, step: CauseStep, decision: ShownDecision): Entry {
     const { first, beat } = entry
     const count = entry.count + (decision.count ?? 1)
     const added = this.#beatOf(step, decision)
@@ -156,7 +156,7 @@ export class BeatQueue {
     }
   }
 
-  #beatOf(step: CauseStep, decision: Decision): Beat {
+  #beatOf(step: CauseStep, decision: ShownDecision): Beat {
     const [from, ...routes] = this.#waysOf(step, decision)
     const isUser = step.actor === 'user'
     const component = from.type === 'component' ? from.component : step.actor
@@ -178,7 +178,7 @@ export class BeatQueue {
   }
 
   /** Returns the actor's place, followed by the routes of the step's tokens. */
-  #waysOf(step: CauseStep, decision: Decision): readonly [Place, ...(readonly Place[])[]] {
+  #waysOf(step: CauseStep, decision: ShownDecision): readonly [Place, ...(readonly Place[])[]] {
     const { topology, votersOf } = this.#sources
     const write = writeOf(step)
     const apiServer = (write ?? refusalOf(step))?.apiServer

@@ -26,7 +26,7 @@ import { describeStep } from '../stories/step-clauses'
 /** The part of a pod's life that a pod has yet to finish. */
 export type PodStage = 'unscheduled' | 'starting' | 'unready'
 
-export interface Decision {
+export interface ShownDecision {
   /** Decisions of one actor with the same topic are alike, even in different workloads. */
   readonly topic: string
   /** Returns the label's text for this number of like decisions, and of different targets. */
@@ -52,7 +52,7 @@ const plainLengthMax = 64
 const silentActors = /^(kube-apiserver|kubeadm|serviceaccount-controller|root-ca-.*|http-client)$/
 
 /** Returns the decision in a component's step. Undefined if the step gets no beat. */
-export function decisionOf(step: CauseStep): Decision | undefined {
+export function decisionOf(step: CauseStep): ShownDecision | undefined {
   if (silentActors.test(step.actor)) return undefined
   if (step.actor === 'etcd') return electionOf(step)
   const { object } = step
@@ -78,7 +78,7 @@ export function decisionOf(step: CauseStep): Decision | undefined {
   return { topic: `refused ${object.kind}`, text }
 }
 
-function electionOf({ verb, detail }: CauseStep): Decision | undefined {
+function electionOf({ verb, detail }: CauseStep): ShownDecision | undefined {
   const { memberCount = 1, hasQuorum } = (detail ?? {}) as Partial<ElectionDetail>
   const majority = Math.floor(memberCount / 2) + 1
   const texts: { readonly [verb: string]: string } = {
@@ -90,7 +90,7 @@ function electionOf({ verb, detail }: CauseStep): Decision | undefined {
   return text === undefined || memberCount === 1 ? undefined : { topic: verb, text: () => text }
 }
 
-function podActionOf(step: CauseStep, object: StepObject): Decision | undefined {
+function podActionOf(step: CauseStep, object: StepObject): ShownDecision | undefined {
   const { verb } = step
   if (object.kind !== 'Pod') return undefined
   if (verb === 'evictPod')
@@ -132,7 +132,7 @@ const noSteps = { step: () => undefined }
 
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 
-function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decision | undefined {
+function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): ShownDecision | undefined {
   const object = step.object as StepObject
   const [before, after] = [write.before, write.after] as readonly (Scalable | undefined)[]
   const owner = reconciledObject(step)
@@ -204,7 +204,7 @@ function withReason({ decision, object }: CauseStep, action: string, count: numb
   return count === (decision.count ?? 1) ? `${decision.saw}: ${action}` : action
 }
 
-function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | undefined {
+function endpointsOf(slice: KubeObject | undefined, clause: Clause): ShownDecision | undefined {
   const name = slice?.metadata.labels?.[serviceNameLabel]
   if (name === undefined || clause.kind !== 'Pod') return undefined
   const service = { kind: 'Service', namespace: slice?.metadata.namespace ?? '', name }
@@ -224,7 +224,7 @@ function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | 
     : { ...common, topic: 'removed', text, followsLoss: true }
 }
 
-function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undefined {
+function podChangeOf(step: CauseStep, before: Pod, after: Pod): ShownDecision | undefined {
   const { nodeName = '' } = after.spec
   if (step.verb === 'bind') {
     const text = (count: number) =>
@@ -241,13 +241,13 @@ function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undef
 }
 
 /** Any other write keeps the words that it has in Explain. Undefined if they are too many. */
-function plainDecisionOf({ topic, kind, text, plural }: Clause): Decision | undefined {
+function plainDecisionOf({ topic, kind, text, plural }: Clause): ShownDecision | undefined {
   if (text.length > plainLengthMax) return undefined
   return { topic, text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : text) }
 }
 
 /** Returns the two decisions in a write of the user: the API server accepts it, and etcd stores it. */
-export function userDecisionsOf(step: CauseStep): readonly [Decision, Decision?] | undefined {
+export function userDecisionsOf(step: CauseStep): readonly [ShownDecision, ShownDecision?] | undefined {
   const write = writeOf(step)
   // An eviction first adds a condition to the pod, and Helm first stores its release.
   const isPreparation = write?.subresource === 'eviction' && step.verb !== 'evict'

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Beat } from '../../lab/explanations/auto'
 import { millis, seconds } from '../../sim/time'
 import type { PendingBeat } from './beat-queue'
-import { leadMs, type PaceFacts, planPace, type Wait } from './plan'
+import { leadMs, type PaceFacts, planPace, type PendingTimer } from './plan'
 
 const now = seconds(100)
 const beat = (changes: Partial<PendingBeat> = {}): PendingBeat => ({
@@ -10,7 +10,7 @@ const beat = (changes: Partial<PendingBeat> = {}): PendingBeat => ({
   visibleAt: now,
   ...changes,
 })
-const wait = (lengthSeconds: number, changes: Partial<Wait> = {}): Wait => ({
+const wait = (lengthSeconds: number, changes: Partial<PendingTimer> = {}): PendingTimer => ({
   type: 'podEviction',
   until: now + seconds(lengthSeconds),
   isBlocking: true,

@@ -1,5 +1,5 @@
 // Decides what Auto does next: hold a beat, skip a wait, or let the clock run in real time.
-import type { AutoOptions, WaitType } from '../../lab/explanations/auto'
+import type { AutoOptions, SkippedWaitType } from '../../lab/explanations/auto'
 import { type Micros, seconds } from '../../sim/time'
 import type { PendingBeat } from './beat-queue'
 
@@ -22,8 +22,8 @@ export const waitMin = seconds(6)
 const skipsMax = { endless: 2, finite: 30 }
 
 /** A pending timer. */
-export interface Wait {
-  readonly type: WaitType
+export interface PendingTimer {
+  readonly type: SkippedWaitType
   readonly until: Micros
   /** True if it has no deadline, so that `until` only limits the skip. */
   readonly isOpenEnded?: true
@@ -40,7 +40,7 @@ export interface Wait {
 export interface PaceFacts {
   readonly now: Micros
   readonly beats: readonly PendingBeat[]
-  readonly waits: readonly Wait[]
+  readonly waits: readonly PendingTimer[]
   /** The wall time since the latest beat, skip or input of the user. */
   readonly quietMs: number
   readonly skipsWaits: AutoOptions['skipsWaits']
@@ -54,9 +54,9 @@ export interface PaceFacts {
 
 export type Pace =
   | { readonly type: 'hold'; readonly durationMs: number }
-  | { readonly type: 'skip'; readonly wait: Wait; readonly speed: number }
+  | { readonly type: 'skip'; readonly wait: PendingTimer; readonly speed: number }
   /** Real time. `wait` is the next one, and `skipsInMs` is undefined unless Auto will skip it. */
-  | { readonly type: 'play'; readonly wait?: Wait; readonly skipsInMs?: number }
+  | { readonly type: 'play'; readonly wait?: PendingTimer; readonly skipsInMs?: number }
 
 /** Returns the virtual time at which the clock stops for the first beat. Undefined if there is none. */
 export function nextStop([first, second]: readonly PendingBeat[]): Micros | undefined {
@@ -92,10 +92,10 @@ export function planPace(facts: PaceFacts): Pace {
  * Returns the wait that ends first, among those that are long enough. One that Auto skips comes before
  * one that it only offers, so that an old crash loop doesn't keep it from skipping to an eviction.
  */
-function nextWait(facts: PaceFacts): Wait | undefined {
+function nextWait(facts: PaceFacts): PendingTimer | undefined {
   const goalRank = facts.request === 'goal' ? 3 : 1
-  const rank = (wait: Wait) => (wait.type === 'goal' ? goalRank : isSkippable(wait, facts) ? 0 : 2)
-  let next: Wait | undefined
+  const rank = (wait: PendingTimer) => (wait.type === 'goal' ? goalRank : isSkippable(wait, facts) ? 0 : 2)
+  let next: PendingTimer | undefined
   for (const wait of facts.waits) {
     if (wait.until - facts.now < waitMin) continue
     if (!next || (rank(wait) - rank(next) || wait.until - next.until) < 0) next = wait
@@ -104,13 +104,13 @@ function nextWait(facts: PaceFacts): Wait | undefined {
 }
 
 /** A lesson's goal can depend on any timer, also while nothing is `waiting`. */
-function isSkippable(wait: Wait, { step }: PaceFacts): boolean {
+function isSkippable(wait: PendingTimer, { step }: PaceFacts): boolean {
   const { type, isBlocking, actionTime = 0, skipCount } = wait
   if (!isBlocking && !step) return false
   const hasEnd = type === 'goal' || (isBlocking && type !== 'backOff' && type !== 'rescale')
   return actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax[hasEnd ? 'finite' : 'endless']
 }
 
-function isSkippedUnasked(wait: Wait, facts: PaceFacts): boolean {
+function isSkippedUnasked(wait: PendingTimer, facts: PaceFacts): boolean {
   return facts.skipsWaits === 'always' && !wait.isWatched && isSkippable(wait, facts)
 }

@@ -6,11 +6,11 @@ import type { ActionReport } from '../../lab/explanations/result'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { LabState } from '../../lab/state'
 import { type Micros, minutes } from '../../sim/time'
-import { type Wait, waitMin } from './plan'
+import { type PendingTimer, waitMin } from './plan'
 import type { PacedAction } from './user-actions'
 
 export type Timers = Pick<LabState, 'deadlines' | 'rescales' | 'detachWaits'>
-export type Timer = Pick<Wait, 'type' | 'until' | 'isOpenEnded'>
+export type SkippableTimer = Pick<PendingTimer, 'type' | 'until' | 'isOpenEnded'>
 
 /** How much of a wait without a deadline is skipped. */
 const openEndedMax = minutes(10)
@@ -23,13 +23,13 @@ export function blockingWaits(
   report: ActionReport | undefined,
   action: PacedAction,
   now: Micros,
-): readonly Timer[] {
+): readonly SkippableTimer[] {
   // The rest of an Apply comes from the client, which a faster clock doesn't speed up.
   const waits = report?.isOpen ? report.waits.filter(({ type }) => type !== 'apply') : []
   const openEnded = waits.filter(({ until }) => until === undefined)
   const old = action.waitingSince
   action.waitingSince = new Map(openEnded.map(({ type }) => [type, old?.get(type) ?? now]))
-  return waits.flatMap(({ type, until }): Timer | [] => {
+  return waits.flatMap(({ type, until }): SkippableTimer | [] => {
     if (until !== undefined) return { type, until }
     const since = old?.get(type) ?? now
     return now - since < waitMin ? [] : { type, until: since + openEndedMax, isOpenEnded: true }
@@ -37,7 +37,7 @@ export function blockingWaits(
 }
 
 /** Returns the waits that have a deadline. DNS is left out, because the stage hides its pods. */
-export function diagnosedWaits(diagnosis: Diagnosis | undefined): readonly Timer[] {
+export function diagnosedWaits(diagnosis: Diagnosis | undefined): readonly SkippableTimer[] {
   return (diagnosis?.entries ?? []).flatMap(({ type, wait }) =>
     type === 'dns' || wait?.until === undefined ? [] : { type: wait.type, until: wait.until },
   )
@@ -48,7 +48,7 @@ export function componentTimers(
   { deadlines = [], rescales = [], detachWaits = [] }: Timers,
   diagnosis: Diagnosis | undefined,
   masters: readonly string[],
-): readonly Timer[] {
+): readonly SkippableTimer[] {
   const isHidden = (deadline: Deadline) => {
     if (deadline.type === 'leaseExpiry') return false
     // A machine that is on its way back cancels its deadlines, which its controller can't know.

@@ -5,7 +5,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { controllerOf } from '../../api/object'
 import { type ContainerDetail, type Write, writeOf } from '../../client/causes'
-import type { WaitType } from '../../lab/explanations/auto'
+import type { SkippedWaitType } from '../../lab/explanations/auto'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { Action } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
@@ -30,16 +30,16 @@ export interface PacedAction {
   /** The beats so far, by actor and topic: what the first was about, and the times of all. */
   readonly rounds: Map<string, { readonly subject: string; readonly times: readonly Micros[] }>
   /** The ends of the waits that Auto has skipped. */
-  readonly skips: Map<WaitType, readonly Micros[]>
+  readonly skips: Map<SkippedWaitType, readonly Micros[]>
   /** When each of its current waits without a deadline began. */
-  waitingSince?: ReadonlyMap<WaitType, Micros>
+  waitingSince?: ReadonlyMap<SkippedWaitType, Micros>
   /** Whether the user watches the action's waits in real time. */
   isWatched: boolean
 }
 
 /** A kubelet's timer for one pod. The diagnosis has none for a crash loop, or a surplus pod's stop. */
 interface PodWait {
-  readonly type: WaitType
+  readonly type: SkippedWaitType
   readonly until: Micros
   readonly action: PacedAction
 }
@@ -64,7 +64,7 @@ const newAction = (time: Micros | undefined): PacedAction => ({
 export const podKey = ({ object }: CauseStep): string => `${object?.namespace}/${object?.name}`
 
 /** Follows the user's actions, and the pods that are still starting or stopping because of them. */
-export class UserActions {
+export class ActionWatcher {
   readonly #earlier = newAction(undefined)
   readonly #actions = new WeakMap<Action, PacedAction>()
   readonly #pods = new Map<string, PodProgress>()
@@ -143,7 +143,7 @@ export class UserActions {
     const key = podKey(step)
     const progress = this.#pods.get(key)
     const { container, backOffMicros } = (step.detail ?? {}) as Partial<ContainerDetail>
-    const wait = (type: WaitType, micros: Micros) =>
+    const wait = (type: SkippedWaitType, micros: Micros) =>
       micros > 0 && !action.isSilent
         ? this.#waits.set(key, { type, until: step.time + micros, action })
         : this.#waits.delete(key)

@@ -9,8 +9,8 @@ import { metricFailureOf, noMetricsApi } from '../../lab/explanations/metric-fai
 import { capitalize, formatCount } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, Draft } from './context'
-import { about, type Change, type Narrator, reportAction } from './narrator'
+import type { Context, CaptionDraft } from './context'
+import { about, type ObjectChange, type Narrator, reportAction } from './narrator'
 
 type Autoscaler = HorizontalPodAutoscaler
 
@@ -46,10 +46,10 @@ export class AutoscalerNarrator implements Narrator {
     this.#context.add({ ...input, text: `Sending ${rate} per second to ${command.url}.`, action })
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     if (change.step.actor === 'kubarium' && !change.before) this.#demoVisitors = 'present'
     if (change.kind !== 'HorizontalPodAutoscaler') return
-    const { object, before, after } = change as Change<Autoscaler>
+    const { object, before, after } = change as ObjectChange<Autoscaler>
     if (!after || metricFailureOf(after) || !semanticEqual(after.spec, before?.spec))
       this.#reviseForecast(object, undefined)
     if (!after) this.#waits.delete(keyOf(object))
@@ -98,7 +98,7 @@ export class AutoscalerNarrator implements Narrator {
 }
 
 /** Undefined unless an autoscaler has lost its metrics for a reason that doesn't pass by itself. */
-function failureDraft(before: Autoscaler, after: Autoscaler): Draft | undefined {
+function failureDraft(before: Autoscaler, after: Autoscaler): CaptionDraft | undefined {
   const [old, failure] = [before, after].map(metricFailureOf)
   if (!failure?.cause || failure === old) return undefined
   const text = `The autoscaler can't scale ${after.spec.scaleTargetRef.name} because ${failure.cause}.`

@@ -8,14 +8,14 @@ import { effectText } from '../effects/effect-text'
 import { podEndOf } from '../effects/pod-ends'
 import { wordsOf } from '../statements/statement'
 import type { Context } from './context'
-import { about, beginsDeletion, type Change, type Narrator } from './narrator'
-import { type Trouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
+import { about, beginsDeletion, type ObjectChange, type Narrator } from './narrator'
+import { type PodTrouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
 import { recoveryPeriod } from './workloads'
 
 /** A bare pod that isn't ready yet, or has a problem. */
 interface OpenPod {
   /** The last reported problem and its caption. Undefined if there was none. */
-  trouble?: { readonly kind: Trouble['kind']; readonly caption: number }
+  trouble?: { readonly kind: PodTrouble['kind']; readonly caption: number }
 }
 
 const endLooks = {
@@ -32,15 +32,15 @@ export class BarePodNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     if (change.kind !== 'Pod' || controllerOf(change.object)) return
-    const { object: pod, before, after, step } = change as Change<Pod>
+    const { object: pod, before, after, step } = change as ObjectChange<Pod>
     if (!after || pod.metadata.deletionTimestamp || isPodTerminal(pod)) {
       this.#close(pod)
       if (beginsDeletion(change) && !isPodTerminal(pod))
-        this.#narrateDeletion(change as Change<Pod>)
+        this.#narrateDeletion(change as ObjectChange<Pod>)
       else if (before && !isPodTerminal(before) && step.verb !== 'delete')
-        this.#narrateEnd(change as Change<Pod>)
+        this.#narrateEnd(change as ObjectChange<Pod>)
       return
     }
     if (!before) this.#open.set(keyOf(pod), {})
@@ -86,7 +86,7 @@ export class BarePodNarrator implements Narrator {
     this.#open.delete(key)
   }
 
-  #narrateEnd(change: Change<Pod>): void {
+  #narrateEnd(change: ObjectChange<Pod>): void {
     const context = this.#context
     const { object: pod } = change
     const end = podEndOf(change, context.record, undefined)
@@ -105,7 +105,7 @@ export class BarePodNarrator implements Narrator {
     })
   }
 
-  #narrateDeletion(change: Change<Pod>): void {
+  #narrateDeletion(change: ObjectChange<Pod>): void {
     const context = this.#context
     const { object: pod, step } = change
     const end = podEndOf(change, context.record, context.index.node(pod.spec.nodeName ?? ''))

@@ -11,8 +11,8 @@ import type { CauseStep, StepId } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, Draft } from './context'
-import { about, type Change, type Narrator } from './narrator'
+import type { Context, CaptionDraft } from './context'
+import { about, type ObjectChange, type Narrator } from './narrator'
 import { idOf } from './object-index'
 
 /** A pod is behind once its queue has taken this long in two samples, and until it is short again. */
@@ -69,7 +69,7 @@ export class Bottlenecks implements Narrator {
     this.#input = id
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     if (change.step.actor === 'user') this.#input = change.step.id
   }
 
@@ -158,7 +158,7 @@ export class Bottlenecks implements Narrator {
       this.#add({ tone: 'good', reason: 'Caught up', isUndiagnosed: true, text }, pod, now)
   }
 
-  #add(draft: Draft, pod: Pod, now: Micros): void {
+  #add(draft: CaptionDraft, pod: Pod, now: Micros): void {
     const context = this.#context
     context.runTimers(now)
     context.now = now

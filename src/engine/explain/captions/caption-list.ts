@@ -9,7 +9,7 @@ export const captionsMax = 1000
 /** Happenings less than this apart can share a caption, even if another caption lies between. */
 const simultaneous: Micros = seconds(1)
 
-export type Revision = Partial<Omit<Caption, 'id' | 'time' | 'step'>>
+export type CaptionUpdate = Partial<Omit<Caption, 'id' | 'time' | 'step'>>
 
 /**
  * The latest captions of a run, in the order of their steps. A caption is never moved, so a cause
@@ -43,7 +43,7 @@ export class CaptionList {
   }
 
   /** Changes a caption in place. Does nothing if the caption has been dropped. */
-  revise(id: number | undefined, revision: Revision): void {
+  revise(id: number | undefined, revision: CaptionUpdate): void {
     const before = this.#byId.get(id ?? 0)
     if (!before) return
     const after = { ...before, ...revision }

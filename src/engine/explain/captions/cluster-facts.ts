@@ -9,7 +9,7 @@ import type { QuorumFacts } from '../../lab/quorum'
 import type { MachineRole, Power } from '../../lab/state'
 import type { Micros } from '../../sim/time'
 
-export interface MachineFacts {
+export interface CaptionMachine {
   readonly role: MachineRole
   readonly power: Power
   /** When the machine's power last changed. */
@@ -43,7 +43,7 @@ export interface ClusterFacts {
   /** Returns the number of workers, and the number of all machines that register a Node. */
   countMachines(): { readonly workers: number; readonly nodes: number }
   /** Undefined if there is no such machine. */
-  machine(id: string): MachineFacts | undefined
+  machine(id: string): CaptionMachine | undefined
   machinesOf(...roles: readonly MachineRole[]): readonly string[]
   /** Returns etcd's members and their links, for `quorumOf`. */
   etcd(): QuorumFacts

@@ -6,7 +6,7 @@ import type { CauseStep } from '../../sim/causes'
 import { exitTerminated } from '../../sim/running-process'
 import { minutes } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, Draft, Group } from './context'
+import type { Context, CaptionDraft, CaptionGroup } from './context'
 import { leaderRoles } from './leaders'
 import { machineSubjects, type Narrator, namesOrCount } from './narrator'
 
@@ -36,7 +36,7 @@ const started = { tone: 'plain', reason: 'Started', mark: 'recovery' } as const
 
 type Switch = 'stopped' | 'started' | 'restarted'
 
-function switchDraft(component: string, how: Switch, machines: readonly string[]): Draft {
+function switchDraft(component: string, how: Switch, machines: readonly string[]): CaptionDraft {
   const text = `${component} on ${namesOrCount(machines, 'machine')} was ${how}.`
   return { ...(how === 'started' ? started : exited), text, subjects: machineSubjects(machines) }
 }
@@ -45,7 +45,7 @@ function switchDraft(component: string, how: Switch, machines: readonly string[]
 export class ComponentNarrator implements Narrator {
   readonly #context: Context<ClusterFacts>
   /** The caption of each component's latest stop, with the key of its group. */
-  readonly #stops = new Map<string, Group & { readonly key: string }>()
+  readonly #stops = new Map<string, CaptionGroup & { readonly key: string }>()
 
   constructor(context: Context<ClusterFacts>) {
     this.#context = context

@@ -9,11 +9,11 @@ import type { ClusterFacts } from './cluster-facts'
 import { ObjectIndex } from './object-index'
 
 /** A caption without the fields that the current step supplies. */
-export type Draft = Omit<Caption, 'id' | 'time' | 'step' | 'subjects'> &
+export type CaptionDraft = Omit<Caption, 'id' | 'time' | 'step' | 'subjects'> &
   Partial<Pick<Caption, 'subjects'>>
 
 /** A caption that reports the same happening for several machines or objects. */
-export interface Group {
+export interface CaptionGroup {
   readonly id: number
   readonly names: readonly string[]
 }
@@ -66,7 +66,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   isMuted = true
   /** The latest writes of scripts in a hot loop, the demo's removal, and their effects. They get no captions. */
   readonly mutedSteps = new Set<StepId>()
-  readonly #groups = new Map<string, Group & { readonly time: Micros }>()
+  readonly #groups = new Map<string, CaptionGroup & { readonly time: Micros }>()
   readonly #timers = new Map<string, Timer>()
   /** No timer is due before this time. */
   #nextDue: Micros = Number.POSITIVE_INFINITY
@@ -77,7 +77,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   }
 
   /** Adds a caption for the current step. Returns its id, or 0 if it is discarded. */
-  add(draft: Draft): number {
+  add(draft: CaptionDraft): number {
     if (this.isMuted || this.mutedSteps.has(this.step)) return 0
     const { now: time, step } = this
     const isInput = draft.isInput === true
@@ -100,7 +100,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   }
 
   /** Adds `name` to the recent caption with the same `key`, or else adds a caption for it. */
-  group(key: string, name: string, draftOf: (names: readonly string[]) => Draft): Group {
+  group(key: string, name: string, draftOf: (names: readonly string[]) => CaptionDraft): CaptionGroup {
     for (const [old, { time }] of this.#groups) {
       if (this.now - time >= captionSpanMax) this.#groups.delete(old)
     }

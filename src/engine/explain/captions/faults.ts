@@ -16,9 +16,9 @@ import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, Draft } from './context'
+import type { Context, CaptionDraft } from './context'
 import {
-  type ActionReport,
+  type ActionCaption,
   itsPods,
   machineSubjects,
   type Narrator,
@@ -94,7 +94,7 @@ export class FaultNarrator implements Narrator {
     return isReadyWorker && !quorumOf(facts.etcd()).holds
   }
 
-  #draftOf(command: LabCommand, step: CauseStep): Draft | undefined {
+  #draftOf(command: LabCommand, step: CauseStep): CaptionDraft | undefined {
     switch (command.type) {
       case 'isolate':
         return { ...fault, reason: 'Cut off', ...this.#reportIsolation(command) }
@@ -132,7 +132,7 @@ export class FaultNarrator implements Narrator {
     }
   }
 
-  #reportIsolation({ machine, from, direction = 'both' }: Command<'isolate'>): ActionReport {
+  #reportIsolation({ machine, from, direction = 'both' }: Command<'isolate'>): ActionCaption {
     const { facts, index } = this.#context
     const role = facts.machine(machine)?.role
     const peers = role === 'etcd' ? 'etcd machines' : 'masters'
@@ -153,7 +153,7 @@ export class FaultNarrator implements Narrator {
   }
 
   /** Describes each side by its etcd members, because they decide whether it has a quorum. */
-  #reportSplit(groups: NetworkGroups): ActionReport {
+  #reportSplit(groups: NetworkGroups): ActionCaption {
     const etcdMachines = voters(this.#context.facts.etcd()).map(({ machine }) => machine)
     const [first, second] = groups.map((group) => {
       const members = group.filter((machine) => etcdMachines.includes(machine))
@@ -165,7 +165,7 @@ export class FaultNarrator implements Narrator {
     return reportAction('The network', 'was split', sides)
   }
 
-  #containerDraft({ object }: CauseStep, container: string | undefined): Draft {
+  #containerDraft({ object }: CauseStep, container: string | undefined): CaptionDraft {
     const pod = this.#context.index.pods.get(`${object?.namespace}/${object?.name}`)
     const which = container ? `Container ${container}` : 'A container'
     return {
@@ -185,14 +185,14 @@ function unnoticedText(count: number): string {
   return `Without a quorum, the control plane can't notice that, so ${nodes} Ready`
 }
 
-function registryDraft(command: Command<'setRegistry'>): Draft {
+function registryDraft(command: Command<'setRegistry'>): CaptionDraft {
   const words = describeRegistry(command)
   if (command.state === 'up') return { ...repair, reason: 'Registry up', ...reportAction(...words) }
   const effect = ", so nodes can't pull its images. Running containers keep running"
   return { ...fault, reason: 'Registry failing', ...reportAction(...words, effect) }
 }
 
-function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): Draft {
+function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): CaptionDraft {
   const micros = parseDuration(latency) ?? 0
   if (micros === 0) {
     const report = reportAction(`The disk of ${machine}`, 'is back to full speed')
@@ -202,7 +202,7 @@ function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): Draft {
   return { ...fault, tone: 'warn', reason: 'Slow disk', ...report }
 }
 
-function slowLinksDraft({ machine, latency, lossPermille = 0 }: Command<'slowLinks'>): Draft {
+function slowLinksDraft({ machine, latency, lossPermille = 0 }: Command<'slowLinks'>): CaptionDraft {
   const extra = parseDuration(latency) ?? 0
   if (extra === 0 && lossPermille === 0) {
     const report = reportAction(`The network of ${machine}`, 'is back to full speed')

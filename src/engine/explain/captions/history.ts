@@ -5,7 +5,7 @@ import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { ClusterFacts, Visit } from './cluster-facts'
 import type { Context } from './context'
-import type { Change, Narrator } from './narrator'
+import type { ObjectChange, Narrator } from './narrator'
 import { idOf } from './object-index'
 import { isWorkloadKind, workloadProgress } from './workload-progress'
 
@@ -20,7 +20,7 @@ const sampleInterval = seconds(5)
 const intervalPerPod = millis(100)
 
 /** Records a run's visits, and the pods and usage of the user's workloads, in bounded memory. */
-export class History implements Narrator {
+export class RunRecorder implements Narrator {
   readonly #context: Context<ClusterFacts>
   #bucketMicros = seconds(1)
   /** By the bucket's number. Sparse. */
@@ -47,7 +47,7 @@ export class History implements Narrator {
     this.#addVisits({ at: startedAt, succeeded, failed, totalMicros: endedAt - startedAt })
   }
 
-  onWrite({ kind, object, after, step }: Change): void {
+  onWrite({ kind, object, after, step }: ObjectChange): void {
     if (!isWorkloadKind(kind) || isSystemNamespace(object.metadata.namespace)) return
     const id = idOf(object)
     if (!after) this.#samples.delete(id)

@@ -5,7 +5,7 @@ import { formatCount } from '../../lab/explanations/words'
 import { triesStatement } from '../results/job-tries'
 import { wordsOf } from '../statements/statement'
 import type { Context } from './context'
-import { about, type Change, type Narrator, unknownActor } from './narrator'
+import { about, type ObjectChange, type Narrator, unknownActor } from './narrator'
 import { idOf } from './object-index'
 import { troubleOf, troubleText } from './pod-trouble'
 
@@ -31,12 +31,12 @@ export class JobNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite(change: Change): void {
-    if (change.kind === 'Job') this.#narrateJob(change as Change<Job>)
+  onWrite(change: ObjectChange): void {
+    if (change.kind === 'Job') this.#narrateJob(change as ObjectChange<Job>)
     else if (change.kind === 'Pod' && change.after) this.#narratePod(change.after as Pod)
   }
 
-  #narrateJob({ object: job, before, after, step }: Change<Job>): void {
+  #narrateJob({ object: job, before, after, step }: ObjectChange<Job>): void {
     const context = this.#context
     const name = context.index.nameOf(job)
     const base = about(job)

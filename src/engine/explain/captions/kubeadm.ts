@@ -4,7 +4,7 @@ import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'
 import { leaderRoles } from './leaders'
-import { type Change, machineSubjects, type Narrator } from './narrator'
+import { type ObjectChange, machineSubjects, type Narrator } from './narrator'
 
 const kubeadmVerbs = ['resetMachine', 'initCluster', 'finishPhase']
 /** Every new Node lacks a network until it has a pod CIDR, which takes less time than this. */
@@ -28,7 +28,7 @@ export class KubeadmNarrator implements Narrator {
     this.#add('Started', machine, `etcd on ${machine} is up, so the API server can store objects.`)
   }
 
-  onWrite({ kind, object, before, after, step: { machine } }: Change): void {
+  onWrite({ kind, object, before, after, step: { machine } }: ObjectChange): void {
     if (!this.#isNewCluster) return
     const { name } = object.metadata
     if (kind === 'Lease' && !before && leaderRoles.has(name)) {

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import type { CauseStep } from '../../sim/causes'
 import type { Context } from './context'
-import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
+import { type ObjectChange, machineSubjects, type Narrator, subjectOf } from './narrator'
 
 /** Narrates a shutdown from a shell, a kubelet without a certificate, and workloads' rejected pods. */
 export class KubeletNarrator implements Narrator {
@@ -28,8 +28,8 @@ export class KubeletNarrator implements Narrator {
     })
   }
 
-  onWrite(change: Change): void {
-    const { kind, before, after: pod } = change as Change<Pod>
+  onWrite(change: ObjectChange): void {
+    const { kind, before, after: pod } = change as ObjectChange<Pod>
     if (kind !== 'Pod' || !pod || before?.status.phase === 'Failed') return
     const { reason = '', message } = pod.status
     if (!message?.startsWith('Pod was rejected') || !controllerOf(pod)) return

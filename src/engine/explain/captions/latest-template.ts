@@ -2,7 +2,7 @@ import type { ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
 import type { Context } from './context'
-import type { Workload } from './workload-progress'
+import type { RollingWorkload } from './workload-progress'
 
 const revisionOf = (object: KubeObject | undefined) =>
   object?.metadata.annotations?.['deployment.kubernetes.io/revision']
@@ -11,7 +11,7 @@ const revisionOf = (object: KubeObject | undefined) =>
  * Whether a pod has its workload's latest template, by the revision that the controller assigned.
  * False for every pod until the controller has observed the workload's spec.
  */
-export function hasLatestTemplate(pod: Pod, workload: Workload, { index }: Context): boolean {
+export function hasLatestTemplate(pod: Pod, workload: RollingWorkload, { index }: Context): boolean {
   const { labels = {}, namespace } = pod.metadata
   const { generation = 0, annotations } = workload.metadata
   if (workload.kind === 'DaemonSet') {

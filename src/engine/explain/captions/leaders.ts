@@ -1,7 +1,7 @@
 import type { Lease } from '../../api/generated/coordination-v1'
 import { formatList, pluralize } from '../../lab/explanations/words'
 import type { Context } from './context'
-import { type Change, machineSubjects, type Narrator } from './narrator'
+import { type ObjectChange, machineSubjects, type Narrator } from './narrator'
 
 /** The components with a leader election, by the name of their Lease, and their name in captions. */
 export const leaderRoles: ReadonlyMap<string, string> = new Map([
@@ -19,7 +19,7 @@ export class LeaderNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite({ kind, after }: Change): void {
+  onWrite({ kind, after }: ObjectChange): void {
     if (kind !== 'Lease' || after?.metadata.namespace !== 'kube-system') return
     const context = this.#context
     const { name } = after.metadata

@@ -10,9 +10,9 @@ import type { Micros } from '../../sim/time'
 import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { podEndOf } from '../effects/pod-ends'
-import { type Context, captionSpanMax, type Draft } from './context'
+import { type Context, captionSpanMax, type CaptionDraft } from './context'
 import {
-  type Change,
+  type ObjectChange,
   itsPods,
   machineSubjects,
   type Narrator,
@@ -68,11 +68,11 @@ export class LostPodNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     if (change.kind !== 'Pod') return
-    const { object: pod, before, step } = change as Change<Pod>
+    const { object: pod, before, step } = change as ObjectChange<Pod>
     const { record, index } = this.#context
-    const end = podEndOf(change as Change<Pod>, record, index.node(pod.spec.nodeName ?? ''))
+    const end = podEndOf(change as ObjectChange<Pod>, record, index.node(pod.spec.nodeName ?? ''))
     if (!before) this.#claim(pod, step)
     else if (end) this.#trackLoss(pod, step, end)
     else this.#trackReplacement(pod)
@@ -100,7 +100,7 @@ export class LostPodNarrator implements Narrator {
       loss.missing.set(workload, (loss.missing.get(workload) ?? 0) + 1)
       loss.expectedCount++
     }
-    const draft: Draft = {
+    const draft: CaptionDraft = {
       tone: 'warn',
       reason: label,
       mark: step.actor === 'user' ? 'you' : 'failure',
@@ -195,7 +195,7 @@ function lossAction({ pods }: Loss, { reason }: Happening): UserAction {
   return { verb: reason === 'evicted' ? 'was evicted' : 'was deleted', objects }
 }
 
-function replacedDraft({ nodes, pods, replacements }: Loss, last: Pod): Draft {
+function replacedDraft({ nodes, pods, replacements }: Loss, last: Pod): CaptionDraft {
   const started = [...replacements.values()]
   const targets = [...new Set(started.map(({ spec }) => spec.nodeName ?? ''))].sort()
   const where = targets.length > 3 ? formatCount(targets.length, 'worker') : formatList(targets)

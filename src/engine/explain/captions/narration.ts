@@ -23,7 +23,7 @@ import { ComponentNarrator } from './components'
 import { Context } from './context'
 import { EtcdNarrator } from './etcd'
 import { FaultNarrator } from './faults'
-import { History } from './history'
+import { RunRecorder } from './history'
 import { HotLoopFilter } from './hot-loops'
 import { JobNarrator } from './jobs'
 import { KubeadmNarrator } from './kubeadm'
@@ -78,7 +78,7 @@ export class Narration {
   readonly bottlenecks: Bottlenecks
   readonly #context: Context<ClusterFacts>
   readonly #hotLoops: HotLoopFilter
-  readonly #history: History
+  readonly #history: RunRecorder
   #narrators: readonly Narrator[]
   /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
   readonly #deferred: CauseStep[] = []
@@ -91,7 +91,7 @@ export class Narration {
     const context = new Context(record, facts)
     this.#context = context
     this.#hotLoops = new HotLoopFilter(context)
-    this.#history = new History(context)
+    this.#history = new RunRecorder(context)
     this.bottlenecks = new Bottlenecks(context)
     this.#narrators = [...createNarrators(context), this.#history, this.bottlenecks]
     this.#loadObjects(facts.objects(), now)

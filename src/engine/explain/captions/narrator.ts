@@ -7,7 +7,7 @@ import type { CauseStep } from '../../sim/causes'
 import type { IndexedKind } from './object-index'
 
 /** A write to an object of a kind that narrators read. */
-export interface Change<T extends KubeObject = KubeObject> {
+export interface ObjectChange<T extends KubeObject = KubeObject> {
   readonly kind: IndexedKind
   /** The object after the write, or before it if the write removed it. */
   readonly object: T
@@ -24,18 +24,18 @@ export interface Change<T extends KubeObject = KubeObject> {
 export const unknownActor = ''
 
 /** Words an action on one object. `effect` continues the sentence: `, so its pods stop`. */
-export function reportAction(object: string, verb: string, effect = ''): ActionReport {
+export function reportAction(object: string, verb: string, effect = ''): ActionCaption {
   return { text: `${object} ${verb}${effect}.`, action: { verb, objects: [object] } }
 }
 
-export type ActionReport = Pick<Caption, 'text' | 'action'>
+export type ActionCaption = Pick<Caption, 'text' | 'action'>
 
 /** Writes the captions for one part of the cluster. It receives every step once, in order. */
 export interface Narrator {
   /** Called after the cluster has performed a lab command. */
   onCommand?(command: LabCommand, step: CauseStep): void
   /** Called after the index has applied a write. */
-  onWrite?(change: Change): void
+  onWrite?(change: ObjectChange): void
   /** Called for a step that is neither a lab command nor a write. */
   onAction?(step: CauseStep): void
 }
@@ -58,7 +58,7 @@ export function machineSubjects(names: readonly string[]): readonly CaptionSubje
 }
 
 /** Whether a write began an object's deletion, by marking it or by removing it at once. */
-export function beginsDeletion({ step, before }: Change): boolean {
+export function beginsDeletion({ step, before }: ObjectChange): boolean {
   return (step.verb === 'delete' || step.verb === 'evict') && !before?.metadata.deletionTimestamp
 }
 

@@ -3,7 +3,7 @@ import { keyOf } from '../../api/object'
 import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
-import { type Change, type Narrator, subjectOf, subjectsMax } from './narrator'
+import { type ObjectChange, type Narrator, subjectOf, subjectsMax } from './narrator'
 import { troubleReasons } from './pod-trouble'
 
 /** A standby has taken over a released Lease, and bound the pod, after this time. */
@@ -17,10 +17,10 @@ export class NoSchedulerNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     if (change.kind !== 'Pod') return
     const context = this.#context
-    const { object: pod, before, after } = change as Change<Pod>
+    const { object: pod, before, after } = change as ObjectChange<Pod>
     const { nodeName, schedulerName } = pod.spec
     const timer = `no scheduler ${keyOf(pod)}`
     const isNewForScheduler = !before && schedulerName === 'default-scheduler'

@@ -5,10 +5,10 @@ import { pluralize } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
-import type { Context, Group } from './context'
+import type { Context, CaptionGroup } from './context'
 import { evictionForecast, replaceablePods } from './eviction-forecast'
 import {
-  type Change,
+  type ObjectChange,
   itsPods,
   machineSubjects,
   type Narrator,
@@ -30,7 +30,7 @@ const takeoverDelay = seconds(2)
 export class NodeNarrator implements Narrator {
   readonly #context: Context
   /** The caption that each NotReady Node shares with others, by node name. */
-  readonly #notReady = new Map<string, Group>()
+  readonly #notReady = new Map<string, CaptionGroup>()
   /** The Nodes that have not been Ready since they registered, or since their machine booted. */
   readonly #starting = new Map<string, 'new' | 'rebooted'>()
   /** The delays of the pending revisions of the forecasts. */
@@ -66,15 +66,15 @@ export class NodeNarrator implements Narrator {
     })
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     const { kind, object } = change
-    if (kind === 'Node') this.#narrateNode(change as Change<Node>)
+    if (kind === 'Node') this.#narrateNode(change as ObjectChange<Node>)
     else if (kind === 'Lease') this.#reviseForecastsIn(takeoverDelay)
     const node = kind === 'Pod' ? (object as Pod).spec.nodeName : object.metadata.name
     if (this.#notReady.has(node ?? '')) this.#reviseForecastsIn(forecastDelay)
   }
 
-  #narrateNode({ object, before, after, step, isListed }: Change<Node>): void {
+  #narrateNode({ object, before, after, step, isListed }: ObjectChange<Node>): void {
     const { name } = object.metadata
     if (!after || isBeingScaledDown(after)) {
       this.#starting.delete(name)

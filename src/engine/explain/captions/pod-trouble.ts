@@ -24,7 +24,7 @@ const unreadyGracePeriod = seconds(25)
 type TroubleKind = keyof typeof troubleReasons
 
 /** A problem that keeps a pod from running or becoming ready, described for a caption. */
-export interface Trouble {
+export interface PodTrouble {
   readonly kind: TroubleKind
   readonly cause: Cause
   readonly ahead?: Forecast
@@ -43,7 +43,7 @@ export const troubleReasons = {
 }
 
 /** Returns a pod's problem. Undefined if the pod is healthy, starting normally or being deleted. */
-export function troubleOf(pod: Pod, context: Context): Trouble | undefined {
+export function troubleOf(pod: Pod, context: Context): PodTrouble | undefined {
   const { status, metadata } = pod
   if (metadata.deletionTimestamp || status?.phase === 'Succeeded') return undefined
   for (const container of containerStatusesOf(pod)) {
@@ -54,10 +54,10 @@ export function troubleOf(pod: Pod, context: Context): Trouble | undefined {
 }
 
 /** Returns the sentences for a problem. `lead` is a clause about what has it: `web isn't ready`. */
-export const troubleText = (lead: string, { cause }: Trouble): string =>
+export const troubleText = (lead: string, { cause }: PodTrouble): string =>
   `${lead}. ${wordsOf(cause)[1]}`
 
-function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined {
+function waitingTrouble({ state, image }: ContainerStatus): PodTrouble | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {}
   const pull = pullCause({ state, image })
   if (pull) return { kind: pull.type === 'image' ? 'image' : 'pull', cause: pull }
@@ -70,7 +70,7 @@ function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined 
 }
 
 /** Detects a container in a crash loop. */
-function crashTrouble(status: ContainerStatus, pod: Pod, context: Context): Trouble | undefined {
+function crashTrouble(status: ContainerStatus, pod: Pod, context: Context): PodTrouble | undefined {
   const { state, lastState, name: container } = status
   const cannotRun = state?.waiting?.reason === 'RunContainerError' && status.restartCount > 0
   const last = cannotRun ? lastState?.terminated : crashLoopExit(pod, status)
@@ -136,7 +136,7 @@ function nextTry(
   return endMicros > context.now ? { text: 'The next try is', endMicros } : undefined
 }
 
-function pendingTrouble(pod: Pod): Trouble | undefined {
+function pendingTrouble(pod: Pod): PodTrouble | undefined {
   if (pod.spec?.nodeName) return undefined
   const [gate] = pod.spec?.schedulingGates ?? []
   if (gate) return { kind: 'pending', cause: { type: 'gated', gate: gate.name } }
@@ -164,7 +164,7 @@ function unreadyOf(pod: Pod, context: Context): readonly [string, Micros] | unde
   return undefined
 }
 
-function unreadyTrouble(pod: Pod, context: Context): Trouble | undefined {
+function unreadyTrouble(pod: Pod, context: Context): PodTrouble | undefined {
   const [container, deadline = 0] = unreadyOf(pod, context) ?? []
   if (!container || context.now < deadline) return undefined
   return {

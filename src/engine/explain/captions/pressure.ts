@@ -2,7 +2,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { pluralize } from '../../lab/explanations/words'
 import type { Context } from './context'
-import { type Change, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
+import { type ObjectChange, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
 
 /** What is low on a Node that has each pressure condition. */
 const shortages = { MemoryPressure: 'memory', DiskPressure: 'disk space', PIDPressure: 'PIDs' }
@@ -18,7 +18,7 @@ export class PressureNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite({ kind, before, after }: Change): void {
+  onWrite({ kind, before, after }: ObjectChange): void {
     if (!before || !after) return
     if (kind === 'Node') this.#narrateNode(before as Node, after as Node)
     if (kind === 'Pod') this.#narrateResize(before as Pod, after as Pod)

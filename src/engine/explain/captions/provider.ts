@@ -3,9 +3,9 @@ import type { LabCommand } from '../../lab/commands/commands'
 import { pluralize } from '../../lab/explanations/words'
 import type { ProviderApiState } from '../../lab/state'
 import type { CauseStep } from '../../sim/causes'
-import type { Context, Draft } from './context'
+import type { Context, CaptionDraft } from './context'
 import {
-  type Change,
+  type ObjectChange,
   machineSubjects,
   type Narrator,
   namesOrCount,
@@ -14,7 +14,7 @@ import {
 } from './narrator'
 
 const api = "The cloud provider's API"
-const apiDrafts: { readonly [state in ProviderApiState]: Draft } = {
+const apiDrafts: { readonly [state in ProviderApiState]: CaptionDraft } = {
   ok: {
     tone: 'good',
     reason: 'Cloud works',
@@ -66,12 +66,12 @@ export class ProviderNarrator implements Narrator {
     this.#context.add({ tone: 'plain', reason: 'Scaling up', mark: 'rollout', text: sentence })
   }
 
-  onWrite(change: Change): void {
-    if (change.kind === 'Service') this.#narrateAddress(change as Change<Service>)
-    else if (change.kind === 'Node') this.#narrateScaleDown(change as Change<Node>)
+  onWrite(change: ObjectChange): void {
+    if (change.kind === 'Service') this.#narrateAddress(change as ObjectChange<Service>)
+    else if (change.kind === 'Node') this.#narrateScaleDown(change as ObjectChange<Node>)
   }
 
-  #narrateAddress({ before, after }: Change<Service>): void {
+  #narrateAddress({ before, after }: ObjectChange<Service>): void {
     const { ip, hostname } = after?.status?.loadBalancer?.ingress?.[0] ?? {}
     const address = ip ?? hostname
     if (!before || !after || !address || before.status?.loadBalancer?.ingress?.length) return
@@ -81,7 +81,7 @@ export class ProviderNarrator implements Narrator {
     this.#context.add({ tone: 'good', reason: 'Address', text, subjects, namespace })
   }
 
-  #narrateScaleDown({ before, after }: Change<Node>): void {
+  #narrateScaleDown({ before, after }: ObjectChange<Node>): void {
     if (!before || !after || isBeingScaledDown(before) || !isBeingScaledDown(after)) return
     this.#context.group('scale-down', after.metadata.name, (names) => ({
       tone: 'plain',
@@ -94,7 +94,7 @@ export class ProviderNarrator implements Narrator {
 }
 
 /** Describes an action in the provider's console. Undefined for any other command. */
-function consoleDraft(command: LabCommand): Draft | undefined {
+function consoleDraft(command: LabCommand): CaptionDraft | undefined {
   switch (command.type) {
     case 'setCloudApi':
       return apiDrafts[command.state]

@@ -9,7 +9,7 @@ import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { containerEndOf } from '../effects/pod-ends'
 import type { Context, ProbeFailure } from './context'
-import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
+import { type ObjectChange, machineSubjects, type Narrator, subjectOf } from './narrator'
 import { failedProbeOf } from './pod-trouble'
 
 /** The probes whose failure makes the kubelet kill the container, by the reason of their step. */
@@ -70,10 +70,10 @@ export class RestartNarrator implements Narrator {
     }))
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     if (change.kind !== 'Pod') return
     const context = this.#context
-    const { before, after: pod } = change as Change<Pod>
+    const { before, after: pod } = change as ObjectChange<Pod>
     if (!pod) {
       context.failedProbes.delete(keyOf(change.object))
       context.backOffEnds.delete(keyOf(change.object))

@@ -9,7 +9,7 @@ import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import type { Context } from './context'
-import { type Change, type Narrator, subjectOf } from './narrator'
+import { type ObjectChange, type Narrator, subjectOf } from './narrator'
 
 /** How long a Service may select no pods without a caption. A manifest often creates it first. */
 const emptyGracePeriod = seconds(3)
@@ -36,8 +36,8 @@ export class ServiceNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite(change: Change): void {
-    if (change.kind === 'Service') this.#trackService(change as Change<Service>)
+  onWrite(change: ObjectChange): void {
+    if (change.kind === 'Service') this.#trackService(change as ObjectChange<Service>)
     if (change.kind === 'EndpointSlice') {
       const { namespace, labels } = change.object.metadata
       const selection = this.#selections.get(
@@ -47,7 +47,7 @@ export class ServiceNarrator implements Narrator {
       if (selection) this.#check(selection)
     }
     if (change.kind !== 'Pod') return
-    const { before, after } = change as Change<Pod>
+    const { before, after } = change as ObjectChange<Pod>
     for (const selection of this.#selections.values()) {
       const isAffected = [count(selection, before, -1), count(selection, after, 1)].includes(true)
       if (isAffected) this.#check(selection)
@@ -68,7 +68,7 @@ export class ServiceNarrator implements Narrator {
     }
   }
 
-  #trackService({ object, after: service }: Change<Service>): void {
+  #trackService({ object, after: service }: ObjectChange<Service>): void {
     const key = keyOf(object)
     if (!service || !usesSelector(service)) {
       this.#selections.delete(key)

@@ -15,7 +15,7 @@ import type { StorageObjects, StorageWait } from '../storage/storage-objects'
 import { volumeWait } from '../storage/volume-wait'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
-import { type Change, type Narrator, subjectOf } from './narrator'
+import { type ObjectChange, type Narrator, subjectOf } from './narrator'
 
 /** A wait gets a caption only if its claim has been unchanged for this long. */
 const settleTime = seconds(2)
@@ -68,7 +68,7 @@ export class StorageWaitNarrator implements Narrator {
     this.#objects = storageObjectsOf(context)
   }
 
-  onWrite({ kind, object }: Change): void {
+  onWrite({ kind, object }: ObjectChange): void {
     if (kind === 'PersistentVolumeClaim') this.#touch(keyOf(object))
     if (kind === 'Pod') for (const key of claimKeysOf(object as Pod)) this.#touch(key)
     // A new leader of the controller manager starts the waits for a forced detach again.

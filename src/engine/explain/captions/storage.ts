@@ -7,10 +7,10 @@ import type { LabCommand } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
 import { durationText, pluralize } from '../../lab/explanations/words'
 import { podsText } from '../storage/storage-objects'
-import type { Context, Draft } from './context'
+import type { Context, CaptionDraft } from './context'
 import {
   beginsDeletion,
-  type Change,
+  type ObjectChange,
   machineSubjects,
   type Narrator,
   namesOrCount,
@@ -53,17 +53,17 @@ export class StorageNarrator implements Narrator {
     if (draft) this.#context.add({ ...draft, isInput: true })
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     const { kind } = change
     if (kind === 'PersistentVolumeClaim')
-      this.#narrateClaim(change as Change<PersistentVolumeClaim>)
-    else if (kind === 'PersistentVolume') this.#narrateVolume(change as Change<PersistentVolume>)
+      this.#narrateClaim(change as ObjectChange<PersistentVolumeClaim>)
+    else if (kind === 'PersistentVolume') this.#narrateVolume(change as ObjectChange<PersistentVolume>)
     else if (kind === 'VolumeAttachment')
-      this.#narrateAttachment(change as Change<VolumeAttachment>)
-    else if (kind === 'Node') this.#narrateTaint(change as Change<Node>)
+      this.#narrateAttachment(change as ObjectChange<VolumeAttachment>)
+    else if (kind === 'Node') this.#narrateTaint(change as ObjectChange<Node>)
   }
 
-  #narrateClaim(change: Change<PersistentVolumeClaim>): void {
+  #narrateClaim(change: ObjectChange<PersistentVolumeClaim>): void {
     const { object: claim, before, after } = change
     const context = this.#context
     const [name, { namespace }] = [context.index.nameOf(claim), claim.metadata]
@@ -121,7 +121,7 @@ export class StorageNarrator implements Narrator {
     })
   }
 
-  #narrateVolume({ object: volume, before, after, step }: Change<PersistentVolume>): void {
+  #narrateVolume({ object: volume, before, after, step }: ObjectChange<PersistentVolume>): void {
     const context = this.#context
     const { name = '', namespace } = volume.spec?.claimRef ?? {}
     if (!after) this.#lastNodes.delete(volume.metadata.name)
@@ -149,7 +149,7 @@ export class StorageNarrator implements Narrator {
     }
   }
 
-  #narrateAttachment({ object, before, after }: Change<VolumeAttachment>): void {
+  #narrateAttachment({ object, before, after }: ObjectChange<VolumeAttachment>): void {
     const context = this.#context
     const { nodeName: node, source } = object.spec
     const volumeName = source.persistentVolumeName ?? ''
@@ -188,7 +188,7 @@ export class StorageNarrator implements Narrator {
     })
   }
 
-  #narrateTaint({ before, after, step }: Change<Node>): void {
+  #narrateTaint({ before, after, step }: ObjectChange<Node>): void {
     if (!after || !before || isOutOfService(before) === isOutOfService(after)) return
     const { name } = after.metadata
     const base = { subjects: machineSubjects([name]), isInput: step.actor === 'user' }
@@ -203,7 +203,7 @@ export class StorageNarrator implements Narrator {
 }
 
 /** Describes a fault of the storage backend, or its end. Undefined for any other command. */
-function faultDraft(command: LabCommand): Draft | undefined {
+function faultDraft(command: LabCommand): CaptionDraft | undefined {
   const fault = { tone: 'bad', mark: 'fault' } as const
   const repair = { tone: 'plain', mark: 'recovery' } as const
   if (command.type === 'setStorageBackend') {

@@ -2,7 +2,7 @@ import type { DaemonSet, Deployment, StatefulSet } from '../../api/generated/app
 import type { PodTemplateSpec } from '../../api/generated/core-v1'
 import { imagesOf, shortImage } from '../../lab/explanations/pod-names'
 
-export type Workload = Deployment | StatefulSet | DaemonSet
+export type RollingWorkload = Deployment | StatefulSet | DaemonSet
 
 export function isWorkloadKind(kind: string): boolean {
   return kind === 'Deployment' || kind === 'StatefulSet' || kind === 'DaemonSet'
@@ -52,7 +52,7 @@ export interface WorkloadProgress {
   readonly images: string
 }
 
-export function workloadProgress(workload: Workload): WorkloadProgress {
+export function workloadProgress(workload: RollingWorkload): WorkloadProgress {
   const kind = workload.kind ?? ''
   const { name, namespace, generation = 0 } = workload.metadata
   const counts = kind === 'DaemonSet' ? countsOfDaemonSet(workload) : countsOfReplicas(workload)
@@ -82,29 +82,29 @@ export function workloadProgress(workload: Workload): WorkloadProgress {
   }
 }
 
-function missedDeadline(workload: Workload): number | undefined {
+function missedDeadline(workload: RollingWorkload): number | undefined {
   const { spec, status } = workload as Deployment
   const isMissed = status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded')
   return isMissed ? (spec.progressDeadlineSeconds ?? 600) : undefined
 }
 
-function rejectionOf(workload: Workload): string | undefined {
+function rejectionOf(workload: RollingWorkload): string | undefined {
   const { status } = workload as Deployment
   const failure = status?.conditions?.find(({ reason }) => reason === 'FailedCreate')
   return failure?.message?.split(' is forbidden: ')[1]
 }
 
-function partitionOf({ spec }: Workload): number {
+function partitionOf({ spec }: RollingWorkload): number {
   return (spec as StatefulSet['spec']).updateStrategy?.rollingUpdate?.partition ?? 0
 }
 
-function isOnDelete({ spec }: Workload): boolean {
+function isOnDelete({ spec }: RollingWorkload): boolean {
   return (spec as StatefulSet['spec']).updateStrategy?.type === 'OnDelete'
 }
 
 type Counts = Pick<WorkloadProgress, 'desired' | 'ready' | 'updated' | 'total' | 'updateTarget'>
 
-function countsOfReplicas(workload: Workload): Counts {
+function countsOfReplicas(workload: RollingWorkload): Counts {
   const { spec, status } = workload as Deployment
   const desired = spec.replicas ?? 1
   return {
@@ -116,7 +116,7 @@ function countsOfReplicas(workload: Workload): Counts {
   }
 }
 
-function countsOfDaemonSet(workload: Workload): Counts {
+function countsOfDaemonSet(workload: RollingWorkload): Counts {
   const { status } = workload as DaemonSet
   const desired = status?.desiredNumberScheduled ?? 0
   return {

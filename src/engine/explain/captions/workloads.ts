@@ -10,23 +10,23 @@ import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
 import { autoscalingSentences } from './autoscalers'
-import type { Context, Draft } from './context'
+import type { Context, CaptionDraft } from './context'
 import { hasLatestTemplate } from './latest-template'
 import {
-  type ActionReport,
+  type ActionCaption,
   about,
   beginsDeletion,
-  type Change,
+  type ObjectChange,
   itsPods,
   type Narrator,
   reportAction,
   unknownActor,
 } from './narrator'
 import { idOf } from './object-index'
-import { type Trouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
+import { type PodTrouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
 import {
   isWorkloadKind,
-  type Workload,
+  type RollingWorkload,
   type WorkloadProgress,
   workloadProgress,
 } from './workload-progress'
@@ -45,9 +45,9 @@ interface Episode {
   /** The caption that shows the progress. Undefined if the episode has none. */
   caption: number | undefined
   /** The caption of each kind of problem, with the most pods that have had it. */
-  readonly reports: Map<Trouble['kind'], { readonly caption: number; readonly peak: number }>
+  readonly reports: Map<PodTrouble['kind'], { readonly caption: number; readonly peak: number }>
   /** The keys of the pods that have each kind of problem now. */
-  readonly troubled: Map<Trouble['kind'], Set<string>>
+  readonly troubled: Map<PodTrouble['kind'], Set<string>>
 }
 
 interface History {
@@ -85,13 +85,13 @@ export class WorkloadNarrator implements Narrator {
     this.#context = context
   }
 
-  onWrite(change: Change): void {
+  onWrite(change: ObjectChange): void {
     const { kind } = change
-    if (kind === 'Pod') this.#trackPod(change as Change<Pod>)
-    else if (isWorkloadKind(kind)) this.#trackWorkload(change as Change<Workload>)
+    if (kind === 'Pod') this.#trackPod(change as ObjectChange<Pod>)
+    else if (isWorkloadKind(kind)) this.#trackWorkload(change as ObjectChange<RollingWorkload>)
   }
 
-  #trackWorkload(change: Change<Workload>): void {
+  #trackWorkload(change: ObjectChange<RollingWorkload>): void {
     const { object: workload, before, after, step } = change
     const id = idOf(workload)
     if (!after || after.metadata.deletionTimestamp) {
@@ -125,14 +125,14 @@ export class WorkloadNarrator implements Narrator {
   }
 
   /** Its name is the one for a caption. */
-  #progressOf(workload: Workload): WorkloadProgress {
+  #progressOf(workload: RollingWorkload): WorkloadProgress {
     return { ...workloadProgress(workload), name: this.#context.index.nameOf(workload) }
   }
 
   #addChange(
-    workload: Workload,
+    workload: RollingWorkload,
     { kind }: WorkloadCause,
-    report: ActionReport,
+    report: ActionCaption,
     { actor }: CauseStep,
   ): number {
     const reason =
@@ -173,7 +173,7 @@ export class WorkloadNarrator implements Narrator {
     history.episode = undefined
   }
 
-  #trackPod({ object: pod, before, after }: Change<Pod>): void {
+  #trackPod({ object: pod, before, after }: ObjectChange<Pod>): void {
     const context = this.#context
     const id = context.index.workloadOf(pod) ?? ''
     const history = this.#histories.get(id)
@@ -187,9 +187,9 @@ export class WorkloadNarrator implements Narrator {
     )
   }
 
-  #checkPod(id: string, pod: Pod, trouble: Trouble | undefined): void {
+  #checkPod(id: string, pod: Pod, trouble: PodTrouble | undefined): void {
     const context = this.#context
-    const workload = context.index.get<Workload>(id)
+    const workload = context.index.get<RollingWorkload>(id)
     const open = this.#histories.get(id)?.episode
     if (!workload || !this.#histories.has(id)) return
     const key = keyOf(pod)
@@ -209,7 +209,7 @@ export class WorkloadNarrator implements Narrator {
     if (open && (open.reports.size > 0 || isRollout(open.cause))) this.#updateEpisode(id)
   }
 
-  #reportTrouble(workload: Workload, episode: Episode, trouble: Trouble, affected: number): void {
+  #reportTrouble(workload: RollingWorkload, episode: Episode, trouble: PodTrouble, affected: number): void {
     const context = this.#context
     const { kind, ahead } = trouble
     const report = episode.reports.get(kind)
@@ -235,7 +235,7 @@ export class WorkloadNarrator implements Narrator {
   }
 
   /** Returns a workload's active pods, by whether they have its latest template. */
-  #splitPods(workload: Workload): { readonly latest: Pod[]; readonly old: Pod[] } {
+  #splitPods(workload: RollingWorkload): { readonly latest: Pod[]; readonly old: Pod[] } {
     const split: { latest: Pod[]; old: Pod[] } = { latest: [], old: [] }
     for (const pod of this.#context.index.podsOf(idOf(workload)).filter(isPodActive)) {
       split[hasLatestTemplate(pod, workload, this.#context) ? 'latest' : 'old'].push(pod)
@@ -243,7 +243,7 @@ export class WorkloadNarrator implements Narrator {
     return split
   }
 
-  #narrateFailures(workload: Workload, was: WorkloadProgress, is: WorkloadProgress): void {
+  #narrateFailures(workload: RollingWorkload, was: WorkloadProgress, is: WorkloadProgress): void {
     const { name, exceededDeadline, rejection } = is
     const failure = { ...about(workload), tone: 'bad', mark: 'failure' } as const
     if (rejection !== undefined && was.rejection === undefined) {
@@ -261,7 +261,7 @@ export class WorkloadNarrator implements Narrator {
   #updateEpisode(id: string): void {
     const context = this.#context
     const episode = this.#histories.get(id)?.episode
-    const workload = context.index.get<Workload>(id)
+    const workload = context.index.get<RollingWorkload>(id)
     if (!episode || !workload) return
     const progress = workloadProgress(workload)
     const isTroubled = [...episode.troubled.values()].some(({ size }) => size > 0)
@@ -278,13 +278,13 @@ export class WorkloadNarrator implements Narrator {
   #reviseProgress(id: string): void {
     const { index, captions } = this.#context
     const episode = this.#histories.get(id)?.episode
-    const workload = index.get<Workload>(id)
+    const workload = index.get<RollingWorkload>(id)
     if (!episode || !workload) return
     captions.revise(episode.caption, { progress: this.#progressText(workload, episode) })
   }
 
   /** Undefined once a problem has its own caption, and for a workload that only sheds pods. */
-  #progressText(workload: Workload, episode: Episode): string | undefined {
+  #progressText(workload: RollingWorkload, episode: Episode): string | undefined {
     const { ready, desired, total, isObserved } = workloadProgress(workload)
     if (episode.reports.size > 0) return undefined
     if (!isRollout(episode.cause)) {
@@ -302,7 +302,7 @@ export class WorkloadNarrator implements Narrator {
   #finish(id: string): void {
     const { episode, newNodes, isAutoscaled } = this.#histories.get(id) as History
     const { cause, reports } = episode as Episode
-    const workload = this.#context.index.get(id) as Workload
+    const workload = this.#context.index.get(id) as RollingWorkload
     const text = doneText(cause, this.#progressOf(workload), [...newNodes].sort())
     const reason = doneReasons[cause.kind]
     const mark = reports.size > 0 ? 'recovery' : 'rollout'
@@ -340,10 +340,10 @@ export function causeOf(
 }
 
 function deletedDraft(
-  workload: Workload,
+  workload: RollingWorkload,
   { actor, pod }: CauseStep,
   progress: WorkloadProgress,
-): Draft {
+): CaptionDraft {
   const { kind, name, namespace, total } = progress
   const one = total === 1
   const pods = workload.metadata.finalizers?.includes('orphan')

@@ -7,7 +7,7 @@ import type { MachineState } from '../../lab/state'
 import { type Micros, seconds } from '../../sim/time'
 import { templateOf } from '../references/pod-template'
 import type { Facts, Machinery } from './facts'
-import type { ObjectStore } from './object-store'
+import type { IndexedObjects } from './object-store'
 import { fieldSource, inherit, nameOf, ok } from './verdict'
 
 /** Timestamps have whole seconds, and an action follows its deadline by a moment. */
@@ -16,7 +16,7 @@ export const timeTolerance: Micros = seconds(2)
 /** The facts of one diagnosis, and the results that its rules share. */
 export class DiagnosisContext {
   readonly now: Micros
-  readonly objects: ObjectStore
+  readonly objects: IndexedObjects
   readonly machinery: Machinery | undefined
   readonly #facts: Facts
   readonly #judge: (context: DiagnosisContext, object: KubeObject) => Verdict

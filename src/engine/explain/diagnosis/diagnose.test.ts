@@ -6,7 +6,7 @@ import { entryOf } from '../../lab/diagnosis/diagnosis'
 import { formatDiagnosis, longText, problemsOf, sourceText } from '../../lab/diagnosis/text'
 import { minutes, seconds } from '../../sim/time'
 import { diagnose } from './diagnose'
-import { ObjectStore } from './object-store'
+import { IndexedObjects } from './object-store'
 
 const deployment = (name: string, container: string) => `
 apiVersion: apps/v1
@@ -47,7 +47,7 @@ const broken = [
 let c: Scenario
 
 function fromApi(hiddenKinds: readonly string[] = [], order = (all: readonly KubeObject[]) => all) {
-  const objects = new ObjectStore()
+  const objects = new IndexedObjects()
   for (const object of order(c.cluster.objects())) {
     if (!hiddenKinds.includes(object.kind ?? '')) objects.set(object)
   }

@@ -12,14 +12,14 @@ import type { LabState } from '../../lab/state'
 import type { RequestCount } from '../../lab/traffic/requests'
 import type { CauseRecord } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
-import type { ObjectStore } from './object-store'
+import type { IndexedObjects } from './object-store'
 
 export interface Facts {
   /** Virtual time, or Unix time on a real cluster. */
   readonly now: Micros
   /** The wall-clock time at which `now` was 0. */
   readonly epochMs: number
-  readonly objects: ObjectStore
+  readonly objects: IndexedObjects
   /** Whether `objects` has all objects of a kind in a namespace. Undefined means that it has. */
   isListed?(kind: string, namespace: string | undefined): boolean
   /** Searches for the objects of custom kinds, which `objects` lacks. Undefined on a real cluster. */

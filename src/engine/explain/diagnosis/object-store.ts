@@ -57,7 +57,7 @@ function groupsOf(object: KubeObject): readonly string[] {
  * A cluster's objects, indexed for the diagnosis. Every list is sorted by key, so it doesn't depend
  * on the order of the updates, and keeps its identity until one of its objects changes.
  */
-export class ObjectStore {
+export class IndexedObjects {
   /** Increases with every change. */
   version = 0
   readonly #groups = new Map<string, Group>()

@@ -3,7 +3,7 @@
 import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
 import { jsonEqual } from '../../std/json-equal'
-import type { Field } from '../references/agreements'
+import type { LinkedField } from '../references/agreements'
 import { findOddOnesOut, type OddOneOut } from '../references/odd-one-out'
 import type { DiagnosisContext } from './context'
 import { fieldSource, nameOf } from './verdict'
@@ -23,7 +23,7 @@ function oddOnesIn(context: DiagnosisContext, namespace: string): readonly OddOn
   return findOddOnesOut(objects.filter(({ metadata }) => metadata.namespace === namespace))
 }
 
-const isWithin = ({ object, path }: Field, source: Source) =>
+const isWithin = ({ object, path }: LinkedField, source: Source) =>
   source.type === 'object' &&
   jsonEqual(nameOf(object), source.object) &&
   source.field.every((key, index) => key === path[index])

@@ -144,7 +144,7 @@ function clauseOf(effect: Effect, parts: Parts): string {
   }
 }
 
-export interface Wording {
+export interface EffectWording {
   /** Names the pods in place of their workloads. */
   readonly pods?: string
   /** Continues the sentence: `, and made another`. */
@@ -152,7 +152,7 @@ export interface Wording {
 }
 
 /** Returns an effect's sentence. */
-export function effectText(effect: Effect, { pods, rest = '' }: Wording = {}): string {
+export function effectText(effect: Effect, { pods, rest = '' }: EffectWording = {}): string {
   // One container can restart many times.
   const count = effect.type === 'restarted' ? effect.pods.length : effect.count
   const clause = clauseOf(effect, {

@@ -2,7 +2,7 @@
 import type { Event, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { shortImage } from '../../lab/explanations/pod-names'
-import type { Evidence } from '../../lab/explanations/story'
+import type { StepEvidence } from '../../lab/explanations/story'
 import type { Micros } from '../../sim/time'
 import { unknownActor } from '../captions/narrator'
 import { shortenMessage } from '../stories/names'
@@ -47,7 +47,7 @@ export function timesOf(event: Event): readonly Micros[] {
   return [...new Set([first, last].flatMap((timestamp) => timeOf(timestamp) ?? []))]
 }
 
-export function eventEvidence(event: Event): Evidence {
+export function eventEvidence(event: Event): StepEvidence {
   const { reason, message = '', reportingComponent, source, series, count } = event
   const component = reportingComponent || source?.component
   const times = series?.count ?? count ?? 1

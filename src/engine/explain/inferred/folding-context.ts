@@ -2,7 +2,7 @@ import { formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseRecord } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
-import { Context, type Draft } from '../captions/context'
+import { Context, type CaptionDraft } from '../captions/context'
 
 /** The number of captions with the same reason that a burst can have. The last one counts the rest. */
 const burstCaptionsMax = 5
@@ -29,7 +29,7 @@ export class FoldingContext extends Context<undefined> {
     super(record, undefined)
   }
 
-  override add(draft: Draft): number {
+  override add(draft: CaptionDraft): number {
     if (this.isMuted) return 0
     const key = `${draft.reason} ${isSystemNamespace(draft.namespace)} ${draft.isMinor}`
     const last = this.#bursts.get(key)

@@ -1,7 +1,7 @@
 import { parseTime } from '../../api/machinery/time'
 import type { KubeObject } from '../../api/object'
 import { stepObject } from '../../client/causes'
-import type { Evidence } from '../../lab/explanations/story'
+import type { StepEvidence } from '../../lab/explanations/story'
 import type { StepObject } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import { labelOf } from '../stories/names'
@@ -64,7 +64,7 @@ export interface InferredStep {
   readonly plural?: ((objects: string) => string) | undefined
   /** Distinguishes steps of one type that must not share a row, such as Events by their reason. */
   readonly variant?: string | undefined
-  readonly evidence: readonly Evidence[]
+  readonly evidence: readonly StepEvidence[]
   /** Undefined unless the page watched the step's write. */
   readonly write?: ObservedWrite | undefined
   /** The field manager of a client's write. Undefined if it is unknown. */

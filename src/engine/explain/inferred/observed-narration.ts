@@ -14,14 +14,14 @@ import type { ProbeFailure } from '../captions/context'
 import { JobNarrator } from '../captions/jobs'
 import { LeaderNarrator, leaderRoles } from '../captions/leaders'
 import { LostPodNarrator } from '../captions/lost-pods'
-import { type Change, type Narrator, unknownActor } from '../captions/narrator'
+import { type ObjectChange, type Narrator, unknownActor } from '../captions/narrator'
 import { NodeNarrator } from '../captions/nodes'
 import { idOf, indexedKindOf } from '../captions/object-index'
 import { PressureNarrator } from '../captions/pressure'
 import { ProviderNarrator } from '../captions/provider'
 import { RestartNarrator } from '../captions/restarts'
 import { narrateUserWrite } from '../captions/user-writes'
-import type { Workload } from '../captions/workload-progress'
+import type { RollingWorkload } from '../captions/workload-progress'
 import { WorkloadNarrator } from '../captions/workloads'
 import { ArrivalLag } from './arrival-lag'
 import type { Arrival } from './arrival-queue'
@@ -150,7 +150,7 @@ export class ObservedNarration {
     }
   }
 
-  #publish(change: Change): void {
+  #publish(change: ObjectChange): void {
     for (const narrator of this.#narrators) narrator.onWrite?.(change)
   }
 
@@ -181,7 +181,7 @@ export class ObservedNarration {
 }
 
 function observedGenerationOf(object: KubeObject | undefined): number | undefined {
-  return (object as Workload | undefined)?.status?.observedGeneration
+  return (object as RollingWorkload | undefined)?.status?.observedGeneration
 }
 
 function isClientsCreationOrDeletion(

@@ -4,10 +4,10 @@ import type { ManagedFieldsEntry } from '../../api/generated/meta-v1'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { imagesOf, shortImage } from '../../lab/explanations/pod-names'
-import type { Evidence } from '../../lab/explanations/story'
+import type { StepEvidence } from '../../lab/explanations/story'
 import type { Micros } from '../../sim/time'
 import { unknownActor } from '../captions/narrator'
-import type { Workload } from '../captions/workload-progress'
+import type { RollingWorkload } from '../captions/workload-progress'
 import { eventEvidence, reporterOf, timesOf } from './event-steps'
 import { ownsField, replicasOf, specEntries } from './field-managers'
 import { floorToSecond, type InferredStep, labelFor, timeOf, timeTolerance } from './inferred-step'
@@ -17,7 +17,7 @@ import { controllerNameOf, isManualRun } from './writers'
 /** Kubernetes has used `to 3`, `to 3 from 2` and `from 2 to 3`. */
 const scalingMessage = /Scaled (up|down) replica set (\S+)(?: from (\d+))? to (\d+)(?: from (\d+))?/
 
-export const watchEvidence: Evidence = { source: 'Watch', text: 'This page received the change.' }
+export const watchEvidence: StepEvidence = { source: 'Watch', text: 'This page received the change.' }
 
 /** Returns the owner's Event of this reason and time that names the object. Undefined if there is none. */
 export function ownerEvent(
@@ -87,7 +87,7 @@ function changesSpec({ before, after }: ObservedWrite): boolean {
   return !!before && !!after && !semanticEqual((before as Node).spec, (after as Node).spec)
 }
 
-function entryEvidence({ manager, operation, subresource, time }: ManagedFieldsEntry): Evidence {
+function entryEvidence({ manager, operation, subresource, time }: ManagedFieldsEntry): StepEvidence {
   const text = `${operation}${subresource ? ` of ${subresource}` : ''} by ${manager}`
   return { source: 'metadata.managedFields', text: time ? `${text} at ${time}` : text }
 }
@@ -126,7 +126,7 @@ type Wording = Pick<InferredStep, 'text' | 'variant'>
 function changeWording(before: KubeObject, after: KubeObject): Wording | undefined {
   const label = labelFor(after)
   if (after.kind === 'Node') return nodeChangeWording(before as Node, after as Node)
-  const [was, is] = [before, after].map((object) => (object as Workload).spec?.template)
+  const [was, is] = [before, after].map((object) => (object as RollingWorkload).spec?.template)
   if (!semanticEqual(was, is)) {
     const [old, images] = [was, is].map((one) => imagesOf(one).map(shortImage).join(' and '))
     if (old !== images) return { text: `set the image of ${label} to ${images}` }

@@ -8,7 +8,7 @@ import type { WriteVerb } from '../../client/causes'
 import type { Context } from '../captions/context'
 import { hasLatestTemplate } from '../captions/latest-template'
 import { unknownActor } from '../captions/narrator'
-import { type Workload, workloadProgress } from '../captions/workload-progress'
+import { type RollingWorkload, workloadProgress } from '../captions/workload-progress'
 
 export interface Writer {
   /** The component's name in the simulator's cause record, or `unknownActor`. */
@@ -81,7 +81,7 @@ function isStillWanted(pod: Pod, context: Context): boolean {
     return !spec?.suspend && !status?.conditions?.some((one) => one.status === 'True')
   }
   if (kind !== 'ReplicaSet' && kind !== 'StatefulSet' && kind !== 'DaemonSet') return false
-  const { isObserved, total, desired } = workloadProgress(owner as Workload)
+  const { isObserved, total, desired } = workloadProgress(owner as RollingWorkload)
   if (!isObserved || total > desired) return false
-  return kind === 'ReplicaSet' || hasLatestTemplate(pod, owner as Workload, context)
+  return kind === 'ReplicaSet' || hasLatestTemplate(pod, owner as RollingWorkload, context)
 }

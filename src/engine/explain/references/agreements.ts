@@ -13,7 +13,7 @@ import { containersAt, predictLabels, templateOf, WORKLOAD_TYPES } from './pod-t
 import { itemsAt, type NameReference, type SelectorReference } from './reference'
 import { referencesOf } from './references'
 
-export interface Field {
+export interface LinkedField {
   readonly object: KubeObject
   readonly path: FieldPath
   /** What has to agree: the field's value, its key, or both, as in a label. */
@@ -21,11 +21,11 @@ export interface Field {
 }
 
 export interface Agreement {
-  readonly field: Field
+  readonly field: LinkedField
   /** The fields whose value it may have. For a map of labels, the labels that it may have. */
-  readonly choices: readonly Field[]
+  readonly choices: readonly LinkedField[]
   /** The choices that it refers to now. */
-  readonly partners: readonly Field[]
+  readonly partners: readonly LinkedField[]
   /** True if the choices refer to this field, as mounts do to a volume. It needs none of them. */
   readonly isTarget?: true
 }
@@ -36,12 +36,12 @@ type ListObjects = (type: string, namespace: string) => readonly KubeObject[]
 type Agreements = Iterable<Agreement>
 
 /** Returns a field's key if only that has to agree, and else its value. */
-export const wordOf = ({ object, path, part }: Field): unknown =>
+export const wordOf = ({ object, path, part }: LinkedField): unknown =>
   part === 'key' ? path.at(-1) : valueAt(object, path)
 
-const fieldAt = (object: KubeObject, ...path: FieldPath): Field => ({ object, path, part: 'value' })
+const fieldAt = (object: KubeObject, ...path: FieldPath): LinkedField => ({ object, path, part: 'value' })
 
-function agreement(field: Field, choices: readonly Field[], eligible = choices): Agreement {
+function agreement(field: LinkedField, choices: readonly LinkedField[], eligible = choices): Agreement {
   const word = wordOf(field)
   return { field, choices, partners: word ? eligible.filter((one) => wordOf(one) === word) : [] }
 }
@@ -119,7 +119,7 @@ function* nameAgreements(
     const part = noun === 'key' ? 'key' : 'value'
     const choices = targets
       .flatMap((target) =>
-        partFields(target, noun).map((path): Field => ({ object: target, path, part })),
+        partFields(target, noun).map((path): LinkedField => ({ object: target, path, part })),
       )
       .filter((choice) => typeof wordOf(choice) === typeof value)
     yield agreement(fieldAt(object, ...at), choices, name ? choices : [])
@@ -137,7 +137,7 @@ function selectedBy(
   )
 }
 
-function labelsAt(object: KubeObject, map: FieldPath): readonly Field[] {
+function labelsAt(object: KubeObject, map: FieldPath): readonly LinkedField[] {
   const keys = Object.keys(valueAt(object, map) ?? {})
   return keys.map((key) => ({ object, path: [...map, key], part: 'pair' }))
 }
@@ -148,7 +148,7 @@ const podLabelsPath = (workload: KubeObject): FieldPath => [
   'labels',
 ]
 
-const withKey = (labels: readonly Field[], key: unknown) =>
+const withKey = (labels: readonly LinkedField[], key: unknown) =>
   labels.filter(({ path }) => path.at(-1) === key)
 
 /** Whether an object's selector is a map of labels, without `matchLabels`. */
@@ -159,9 +159,9 @@ const matchLabelsPath = (object: KubeObject, selector: FieldPath): FieldPath =>
   hasPlainSelector(object) ? selector : [...selector, 'matchLabels']
 
 function* labelAgreements(
-  map: Field,
-  choices: readonly Field[],
-  eligible: readonly Field[],
+  map: LinkedField,
+  choices: readonly LinkedField[],
+  eligible: readonly LinkedField[],
 ): Agreements {
   yield { field: map, choices, partners: [] }
   for (const label of labelsAt(map.object, map.path)) {
@@ -184,7 +184,7 @@ function* selectorAgreements(
   const choices = workloads.flatMap(labelsOf)
   const selected = selectedBy(selector, workloads).flatMap(labelsOf)
   yield* labelAgreements(fieldAt(object, ...matchLabelsPath(object, path)), choices, selected)
-  const keysOf = (labels: readonly Field[]) => labels.map((one): Field => ({ ...one, part: 'key' }))
+  const keysOf = (labels: readonly LinkedField[]) => labels.map((one): LinkedField => ({ ...one, part: 'key' }))
   for (const [{ key, values }, at] of itemsAt(
     selector.matchExpressions,
     ...path,
@@ -198,7 +198,7 @@ function* selectorAgreements(
 
 function* targetPortAgreements(service: Service, workloads: readonly KubeObject[]): Agreements {
   const ports = workloads.flatMap((one) => partFields(one, 'port').map((at) => fieldAt(one, ...at)))
-  const protocolOf = ({ object, path }: Field) =>
+  const protocolOf = ({ object, path }: LinkedField) =>
     valueAt(object, path.with(-1, 'protocol')) || 'TCP'
   for (const [{ targetPort }, at] of itemsAt(service.spec?.ports, 'spec', 'ports')) {
     // `targetPort` defaults to `port`, which is always a number.

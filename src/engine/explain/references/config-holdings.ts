@@ -8,11 +8,11 @@ import type {
 import { decodeBase64 } from '../../std/base64'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import { groupBy } from '../../std/group-by'
-import { type Origin, type Source, type Use, usesOf } from './config-uses'
+import { type ValueOrigin, type ConfigOrigin, type Use, usesOf } from './config-uses'
 
 /** `unknown` if the page may not read the object's values. */
 export type Stored = ConfigMap | Secret | 'missing' | 'unknown'
-export type Lookup = (source: Source) => Stored
+export type Lookup = (source: ConfigOrigin) => Stored
 
 export type Outlook =
   | 'current'
@@ -61,7 +61,7 @@ export function keysIn(object: Stored | undefined, way?: Use['way']): readonly s
 }
 
 /** Undefined if the key doesn't exist, or the origin is no key. */
-export function valueAt(origin: Origin, lookup: Lookup, way?: Use['way']): Bytes | undefined {
+export function valueAt(origin: ValueOrigin, lookup: Lookup, way?: Use['way']): Bytes | undefined {
   if (origin.type !== 'key' || origin.key === undefined) return undefined
   const { data, binaryData } = readableIn(lookup(origin.source), way)
   const binary = own(binaryData, origin.key)
@@ -72,7 +72,7 @@ export function valueAt(origin: Origin, lookup: Lookup, way?: Use['way']): Bytes
   return way === 'variable' ? bytesOf(textOf(value)) : value
 }
 
-function isRequiredAndMissing(origin: Origin, lookup: Lookup, way: Use['way']): boolean {
+function isRequiredAndMissing(origin: ValueOrigin, lookup: Lookup, way: Use['way']): boolean {
   if (origin.type !== 'key' || origin.isOptional) return false
   if (lookup(origin.source) === 'missing') return true
   return origin.isNamed === true && valueAt(origin, lookup, way) === undefined
@@ -98,7 +98,7 @@ interface Scope {
   readonly inspection: ConfigurationInspection | undefined
 }
 
-function copyOf({ inspection }: Scope, source: Source) {
+function copyOf({ inspection }: Scope, source: ConfigOrigin) {
   return inspection?.kubelet?.copies.find(
     ({ kind, object }) => kind === source.kind && object.metadata.name === source.name,
   )
@@ -163,7 +163,7 @@ function holdingOf(use: Use, scope: Scope): Omit<Holding, 'use'> {
   return { ...found, isStale, outlook, refreshAt }
 }
 
-const isFromSecret = (origin: Origin) => origin.type === 'key' && origin.source.kind === 'Secret'
+const isFromSecret = (origin: ValueOrigin) => origin.type === 'key' && origin.source.kind === 'Secret'
 
 /** A Secret's value can also be in a removed key, a `$(NAME)` reference, or a place that two share. */
 function maySpillSecret({ origin, together }: Use, sharing: readonly Use[]): boolean {
@@ -179,7 +179,7 @@ export function holdingsOf(
   lookup: Lookup,
 ): readonly Holding[] {
   const scope = { pod, inspection, lookup }
-  const keysOf = (source: Source, way: Use['way']) => {
+  const keysOf = (source: ConfigOrigin, way: Use['way']) => {
     const objects = [lookup(source), copyOf(scope, source)?.object]
     return [...new Set(objects.flatMap((one) => keysIn(one, way)))]
   }

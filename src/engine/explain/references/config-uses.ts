@@ -12,14 +12,14 @@ import type { ContainerConfiguration } from '../../lab/inspections/configuration
 import { groupBy } from '../../std/group-by'
 import { isConfigVolume } from './configuration'
 
-export interface Source {
+export interface ConfigOrigin {
   readonly kind: 'ConfigMap' | 'Secret'
   readonly name: string
 }
 
 export interface KeyOrigin {
   readonly type: 'key'
-  readonly source: Source
+  readonly source: ConfigOrigin
   /** Undefined stands for all keys of a source that has none, or whose keys are unknown. */
   readonly key?: string
   /** Whether the spec names the key, so that it must exist unless it is optional. */
@@ -27,7 +27,7 @@ export interface KeyOrigin {
   readonly isOptional?: boolean
 }
 
-export type Origin =
+export type ValueOrigin =
   | KeyOrigin
   /** A literal `value`, the downward API or a token. */
   | { readonly type: 'field'; readonly field: string; readonly text: string }
@@ -37,7 +37,7 @@ export type Origin =
 interface Entry {
   /** The variable's name, or the file's path in its volume. */
   readonly name: string
-  readonly origin: Origin
+  readonly origin: ValueOrigin
 }
 
 export interface Use extends Entry {
@@ -51,21 +51,21 @@ export interface Use extends Entry {
   readonly place: string
   readonly mountPath?: string
   /** What the kubelet reads together, with one key for a whole source. If one is missing, it reads none. */
-  readonly together: readonly Origin[]
+  readonly together: readonly ValueOrigin[]
 }
 
 export interface Known {
-  keysOf(source: Source, way: Use['way']): readonly string[]
+  keysOf(source: ConfigOrigin, way: Use['way']): readonly string[]
   readonly containers: readonly ContainerConfiguration[]
 }
 
 const withoutSlash = (path: string) => path.replace(/\/+$/, '')
 
-function sourceOf(configMap?: { name?: string }, secret?: { name?: string }): Source {
+function sourceOf(configMap?: { name?: string }, secret?: { name?: string }): ConfigOrigin {
   return { kind: configMap ? 'ConfigMap' : 'Secret', name: (configMap ?? secret)?.name ?? '' }
 }
 
-function variableOrigin({ value = '', valueFrom }: EnvVar): Origin {
+function variableOrigin({ value = '', valueFrom }: EnvVar): ValueOrigin {
   if (!valueFrom) return { type: 'field', field: 'value', text: value }
   const { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef, fileKeyRef } = valueFrom
   const ref = configMapKeyRef ?? secretKeyRef
@@ -98,7 +98,7 @@ function wholeEntries(whole: Whole, keys: readonly string[], removed: readonly s
  */
 function expand(
   wholes: readonly Whole[],
-  keysOf: (source: Source) => readonly string[],
+  keysOf: (source: ConfigOrigin) => readonly string[],
   extra: readonly string[],
 ): readonly (readonly Entry[])[] {
   const keys = wholes.map(({ origin }) => keysOf(origin.source))
@@ -116,7 +116,7 @@ function expand(
 }
 
 /** Returns the entries' origins. A source that is used as a whole counts once, by its first key. */
-function originsOf(entries: readonly Entry[]): readonly Origin[] {
+function originsOf(entries: readonly Entry[]): readonly ValueOrigin[] {
   const origins = entries.map(({ origin }) => origin)
   const groups = groupBy(origins, (one) => (one.type === 'key' && !one.isNamed ? one.source : one))
   return [...groups.values()].map(([first]) => first!)
@@ -212,7 +212,7 @@ function mountUses(
   if (inside.length === 0) {
     const [first] = together
     const isKey = !volume.projected && first?.type === 'key' && !first.isNamed
-    const origin: Origin =
+    const origin: ValueOrigin =
       isKey && !subPath.includes('$(')
         ? { ...first, key: subPath }
         : { type: 'field', field: 'subPath', text: subPath }

@@ -4,7 +4,7 @@
 import type { PodSpec, Volume } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { FieldPath } from '../../lab/diagnosis/diagnosis'
-import type { CloseUpParts, Mark, WiresPart } from '../../lab/lessons/mark'
+import type { CloseUpParts, PicturePart, WiresPart } from '../../lab/lessons/mark'
 import { fieldOf } from '../../std/plain-object'
 import { typeOf } from './object-type'
 import { templateOf } from './pod-template'
@@ -16,7 +16,7 @@ interface Parts extends CloseUpParts {
 
 /** A close-up, the wires of a rule in App, or a subject's permissions in Details. */
 export type FieldPicture<Kind extends keyof Parts = keyof Parts> = {
-  [kind in Kind]: { readonly kind: kind; readonly mark: Mark<Parts[kind]> }
+  [kind in Kind]: { readonly kind: kind; readonly mark: PicturePart<Parts[kind]> }
 }[Kind]
 
 /**
@@ -182,7 +182,7 @@ function match<Kind extends keyof Parts>(
 }
 
 /** A StatefulSet's mount can name a claim template, which has no entry in `volumes`. */
-function volumePicture(workload: KubeObject, spec: PodSpec, mark: Mark): FieldPicture | undefined {
+function volumePicture(workload: KubeObject, spec: PodSpec, mark: PicturePart): FieldPicture | undefined {
   const volume: Volume | undefined = listOf(spec.volumes).find((one) => one?.name === mark.item)
   const own = { ...mark, part: 'volume' } as const
   if (!volume) return workload.kind === 'StatefulSet' ? { kind: 'claim', mark: own } : undefined
@@ -193,7 +193,7 @@ function volumePicture(workload: KubeObject, spec: PodSpec, mark: Mark): FieldPi
 
 function withMark<Picture extends FieldPicture>(
   picture: Picture,
-  more: Omit<Mark, 'part'>,
+  more: Omit<PicturePart, 'part'>,
 ): Picture {
   return { ...picture, mark: { ...picture.mark, ...more } }
 }

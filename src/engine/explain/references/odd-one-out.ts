@@ -6,17 +6,17 @@ import type { KubeObject } from '../../api/object'
 import { closestWord } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
 import { isPlainObject } from '../../std/plain-object'
-import { type Agreement, agreementsOf, type Field, wordOf } from './agreements'
+import { type Agreement, agreementsOf, type LinkedField, wordOf } from './agreements'
 import { typeOf } from './object-type'
 import { valueAt } from './parts'
 
 export interface OddOneOut {
-  readonly field: Field
+  readonly field: LinkedField
   readonly value: string
   /** The value of all fields in `others`. */
   readonly expected: string
   /** At least two. */
-  readonly others: readonly Field[]
+  readonly others: readonly LinkedField[]
 }
 
 /** Returns the fields of `objects` that differ from several others with which they must agree. */
@@ -33,7 +33,7 @@ export function findOddOnesOut(objects: readonly KubeObject[]): readonly OddOneO
     const target = intendedTarget(reference)
     if (!target) return []
     /** Returns the references that could name the target, and have the same value as `field`. */
-    const agreeingWith = (field: Field) =>
+    const agreeingWith = (field: LinkedField) =>
       references
         .filter((one) => hasValueOf(field)(one.field) && one.choices.some(isField(target)))
         .map((one) => one.field)
@@ -55,19 +55,19 @@ function labelKeyAgreements({ field, choices, isTarget }: Agreement): readonly A
   if (isTarget || !isPlainObject(selector)) return []
   return Object.entries(selector).map(([key, value]) => {
     // Another key can be meant only if each of the two maps lacks the other's key.
-    const mayBeMeant = ({ object, path }: Field) =>
+    const mayBeMeant = ({ object, path }: LinkedField) =>
       path.at(-1) === key ||
       (!Object.hasOwn(selector, path.at(-1)!) && valueAt(object, path.with(-1, key)) === undefined)
     const labels = choices.filter((one) => wordOf(one) === value && mayBeMeant(one))
     return {
       field: { object: field.object, path: [...field.path, key], part: 'key' },
-      choices: labels.map((one): Field => ({ ...one, part: 'key' })),
+      choices: labels.map((one): LinkedField => ({ ...one, part: 'key' })),
       partners: [],
     }
   })
 }
 
-const oddOneOut = (field: Field, others: readonly Field[]): OddOneOut => ({
+const oddOneOut = (field: LinkedField, others: readonly LinkedField[]): OddOneOut => ({
   field,
   value: String(wordOf(field)),
   expected: String(wordOf(others[0]!)),
@@ -75,7 +75,7 @@ const oddOneOut = (field: Field, others: readonly Field[]): OddOneOut => ({
 })
 
 /** Whether a reference may be right, although it differs from a target that others agree with. */
-function mayBeIntended(field: Field, target: Field): boolean {
+function mayBeIntended(field: LinkedField, target: LinkedField): boolean {
   // An expression such as `NotIn` may name labels that no pod has.
   if (field.path.includes('matchExpressions')) return true
   // A mount that isn't a misspelling of a volume in use more likely needs a volume of its own.
@@ -83,9 +83,9 @@ function mayBeIntended(field: Field, target: Field): boolean {
   return isMount && closestWord(String(wordOf(field)), [String(wordOf(target))]) === undefined
 }
 
-const hasValueOf = (field: Field) => (other: Field) => wordOf(other) === wordOf(field)
+const hasValueOf = (field: LinkedField) => (other: LinkedField) => wordOf(other) === wordOf(field)
 
-const isField = (field: Field) => (other: Field) =>
+const isField = (field: LinkedField) => (other: LinkedField) =>
   other.object === field.object &&
   other.part === field.part &&
   other.path.join('/') === field.path.join('/')
@@ -94,7 +94,7 @@ const isField = (field: Field) => (other: Field) =>
  * Returns the field that a broken reference was meant to name: the one with nearly the same value, or
  * the only possible one in the same object. Undefined if there is none.
  */
-function intendedTarget({ field, choices }: Agreement): Field | undefined {
+function intendedTarget({ field, choices }: Agreement): LinkedField | undefined {
   const named = choices.filter((one) => typeof wordOf(one) === 'string')
   const values = named.map((one) => String(wordOf(one)))
   const closest = closestWord(String(wordOf(field)), values)

@@ -6,7 +6,7 @@ import { isListedSecret } from '../../lab/host/attachment'
 import { childAt, fieldOf } from '../../std/plain-object'
 import { typeOf } from './object-type'
 import { containersAt, templateOf } from './pod-template'
-import { itemsAt, type Part } from './reference'
+import { itemsAt, type ReferencedPart } from './reference'
 
 const PORT_LISTS = new Map([
   ['Service', 'ports'],
@@ -16,7 +16,7 @@ const PORT_LISTS = new Map([
 export const valueAt = (root: unknown, path: FieldPath): unknown => path.reduce(childAt, root)
 
 /** Returns the paths of an object's keys, or of the names and numbers of its ports or listeners. */
-export function partFields(object: KubeObject, noun: Part['noun']): readonly FieldPath[] {
+export function partFields(object: KubeObject, noun: ReferencedPart['noun']): readonly FieldPath[] {
   if (noun === 'key') {
     return ['data', 'stringData', 'binaryData'].flatMap((map) =>
       Object.keys(fieldOf(object, map) ?? {}).map((key) => [map, key]),
@@ -35,7 +35,7 @@ export function partFields(object: KubeObject, noun: Part['noun']): readonly Fie
 }
 
 /** Returns the port of a Service that ingress-nginx uses for a part. Undefined if it finds none. */
-export function nginxPortFor(target: KubeObject | undefined, part: Part): ServicePort | undefined {
+export function nginxPortFor(target: KubeObject | undefined, part: ReferencedPart): ServicePort | undefined {
   if (!part.isIngressBackend) return undefined
   return (target as Service | undefined)?.spec?.ports?.find((port) =>
     matchesBackendPort(port, part.value),
@@ -45,7 +45,7 @@ export function nginxPortFor(target: KubeObject | undefined, part: Part): Servic
 /** Returns an object's keys, ports or listeners. Undefined if any value may be valid. */
 export function partsOf(
   object: KubeObject,
-  noun: Part['noun'],
+  noun: ReferencedPart['noun'],
   pods: readonly Pod[] = [],
 ): readonly unknown[] | undefined {
   if (noun === 'key') {

@@ -5,7 +5,7 @@ export type Relation =
   'routes' | 'selects' | 'calls' | 'uses' | 'scales' | 'protects' | 'isolates' | 'grants'
 
 /** A key, port or listener that a reference needs in its target. */
-export interface Part {
+export interface ReferencedPart {
   readonly noun: 'key' | 'port' | 'listener'
   readonly value: string | number
   readonly path: FieldPath
@@ -18,7 +18,7 @@ interface BaseReference {
   readonly label?: string
   /** The field that holds the name or the selector. */
   readonly path: FieldPath
-  readonly parts?: readonly Part[]
+  readonly parts?: readonly ReferencedPart[]
 }
 
 export interface NameReference extends BaseReference {
@@ -42,10 +42,10 @@ export type Reference = NameReference | SelectorReference
 
 /** Returns a list with the part, which is empty if its field isn't set. */
 export function partAt(
-  noun: Part['noun'],
-  value: Part['value'] | undefined,
+  noun: ReferencedPart['noun'],
+  value: ReferencedPart['value'] | undefined,
   path: FieldPath,
-): readonly Part[] {
+): readonly ReferencedPart[] {
   return value ? [{ noun, value, path }] : []
 }
 

@@ -12,7 +12,7 @@ import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { typeOf } from './object-type'
 import { podSpecReferences } from './pod-spec-references'
 import { templateOf } from './pod-template'
-import { itemsAt, type NameReference, type Part, partAt, type Reference } from './reference'
+import { itemsAt, type NameReference, type ReferencedPart, partAt, type Reference } from './reference'
 
 type References = Iterable<Reference>
 
@@ -123,7 +123,7 @@ function* backendReferences(
   if (port?.name === 'use-annotation') return
   const field = port?.name ? 'name' : 'number'
   const parts = partAt('port', port?.[field], [...at, 'service', 'port', field]).map(
-    (part): Part => ({ ...part, isIngressBackend: true }),
+    (part): ReferencedPart => ({ ...part, isIngressBackend: true }),
   )
   yield {
     relation: 'routes',

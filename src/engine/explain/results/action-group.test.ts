@@ -5,7 +5,7 @@ import { Action } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
-import { ObjectStore } from '../diagnosis/object-store'
+import { IndexedObjects } from '../diagnosis/object-store'
 import { ActionGroup } from './action-group'
 import type { Outcome } from './outcome'
 import { sharesResult } from './own-facts'
@@ -26,7 +26,7 @@ function begin(earlier: readonly Entry[] = []) {
     group.update({
       diagnosis: { entries: [entry] },
       previous: undefined,
-      objects: new ObjectStore(),
+      objects: new IndexedObjects(),
       changedAt: now,
     })
     group.conclude(group.problems[0] ? undefined : running, now, Number.POSITIVE_INFINITY)

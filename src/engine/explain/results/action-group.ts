@@ -3,7 +3,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { isPodActive } from '../../api/workloads/pod-phase'
 import { writeOf } from '../../client/causes'
-import type { Rule, RuleOf } from '../../client/rules'
+import type { DecisionRule, RuleOf } from '../../client/rules'
 import { appAlarms, isAlarm, machineOf, originOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
@@ -13,16 +13,16 @@ import type { Action } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
-import type { ObjectStore } from '../diagnosis/object-store'
+import type { IndexedObjects } from '../diagnosis/object-store'
 import { EffectList } from '../effects/effect-list'
 import { typeOf } from '../references/object-type'
 import type { Undoing } from '../statements/action-kinds'
-import type { Subject } from '../statements/kind'
-import { type Mutation, mutationOf } from '../stories/admission-items'
-import { type Change, entryId, mergeChanges, type Verb } from './changes'
+import type { StatementSubject } from '../statements/kind'
+import { type MutationItem, mutationOf } from '../stories/admission-items'
+import { type ActionChange, entryId, mergeChanges, type Verb } from './changes'
 import { Incident, isHarm } from './incident'
 import type { Outcome } from './outcome'
-import { Phases } from './phases'
+import { ActionPhases } from './phases'
 import { Turnover } from './turnover'
 import { VisitTally } from './visit-tally'
 
@@ -57,13 +57,13 @@ export interface Assessment {
   readonly diagnosis: Diagnosis
   /** Undefined for a run's first assessment. */
   readonly previous: Diagnosis | undefined
-  readonly objects: ObjectStore
+  readonly objects: IndexedObjects
   /** The time of the latest change in the cluster. */
   readonly changedAt: Micros
 }
 
 /** What a new group has from before its first input. */
-export interface Origin {
+export interface GroupOrigin {
   /** Undefined for a run's first group. */
   readonly diagnosis: Diagnosis | undefined
   /** The group whose healing it goes on with. Undefined if it has only its own facts. */
@@ -79,7 +79,7 @@ export interface Origin {
 export class ActionGroup {
   readonly from: Micros
   /** By the id that the object's entry has, or would have. */
-  readonly changes = new Map<string, Change>()
+  readonly changes = new Map<string, ActionChange>()
   /** How controllers have undone those changes, by the same ids. */
   readonly reversals = new Map<string, Reversal>()
   readonly effects = new EffectList()
@@ -100,7 +100,7 @@ export class ActionGroup {
   readonly earlier: Diagnosis | undefined
   /** Whether visits were failing when it began. */
   readonly hadEarlierFailures: boolean
-  readonly phases: Phases
+  readonly phases: ActionPhases
   readonly turnover: Turnover
   state: GroupState = 'settling'
   /** Its latest input. */
@@ -125,9 +125,9 @@ export class ActionGroup {
   /** When it last settled. */
   settledAt: Micros = 0
   /** The latest rule of each kind and workload that a component has followed. */
-  readonly rules = new Map<string, Rule>()
+  readonly rules = new Map<string, DecisionRule>()
   /** The first change that admission made to a new object. Undefined if it made none. */
-  mutation: Mutation | undefined
+  mutation: MutationItem | undefined
   readonly actions: Set<Action>
   readonly unfinished: Set<string>
   readonly isBesideFault: boolean
@@ -137,7 +137,7 @@ export class ActionGroup {
   /** The pods that the user has deleted or killed since the latest assessment. */
   readonly hitPods: Pod[] = []
 
-  constructor(step: CauseStep, { diagnosis, healing, unfinished, ...origin }: Origin) {
+  constructor(step: CauseStep, { diagnosis, healing, unfinished, ...origin }: GroupOrigin) {
     this.from = this.to = step.time
     this.step = step
     this.earlier = diagnosis
@@ -146,7 +146,7 @@ export class ActionGroup {
     this.hadEarlierFailures = origin.hadFailures ?? false
     this.incident = healing?.incident
     this.hasUncountedFailure = healing?.hasUncountedFailure ?? false
-    this.phases = healing?.phases ?? new Phases()
+    this.phases = healing?.phases ?? new ActionPhases()
     this.turnover = new Turnover()
     this.actions = new Set(healing?.actions)
   }
@@ -176,22 +176,22 @@ export class ActionGroup {
     return action !== undefined && this.actions.has(action)
   }
 
-  changesBy(...verbs: readonly Verb[]): readonly Change[] {
+  changesBy(...verbs: readonly Verb[]): readonly ActionChange[] {
     return [...this.changes.values()].filter(({ verb }) => verbs.includes(verb))
   }
 
   /** Undefined if no component has followed such a rule for the workload. */
-  ruleOf<Kind extends Rule['kind']>(kind: Kind, workload: Subject): RuleOf<Kind> | undefined {
+  ruleOf<Kind extends DecisionRule['kind']>(kind: Kind, workload: StatementSubject): RuleOf<Kind> | undefined {
     return this.rules.get(`${kind} ${objectId(workload)}`) as RuleOf<Kind> | undefined
   }
 
   /** Undefined unless the scheduler has left out nodes for a pod's constraints. */
-  get constraint(): Rule | undefined {
+  get constraint(): DecisionRule | undefined {
     return this.rules.get('constraint')
   }
 
   /** Undefined unless a controller has removed a finished Job of the group's. */
-  get cleanup(): Rule | undefined {
+  get cleanup(): DecisionRule | undefined {
     return [...this.rules.values()].find(isCleanup)
   }
 
@@ -203,7 +203,7 @@ export class ActionGroup {
     const isOwn = this.isOpen && (this.has(step.action) || this.unfinished.size === 0)
     if (verb === 'create' && isOwn)
       this.mutation ??= mutationOf(writeOf(step)?.trace?.admission ?? [])
-    const rule = decision?.rule as Rule | undefined
+    const rule = decision?.rule as DecisionRule | undefined
     if (!rule) return
     const id = 'workload' in rule && objectId(rule.workload)
     if (id && isCleanup(rule) ? this.changes.has(id) : isOwn)
@@ -246,7 +246,7 @@ export class ActionGroup {
     if (this.#isHelmRunning) this.release = revision
   }
 
-  addChange(change: Change): void {
+  addChange(change: ActionChange): void {
     const { object, before, verb } = change
     const id = entryId(object)
     this.changes.set(id, mergeChanges(this.changes.get(id), change))
@@ -436,7 +436,7 @@ export const isRelieved = ({ type, wait }: Entry): boolean =>
 
 const isReplica = (object: KubeObject) => typeOf(object) === 'Pod' && !!controllerOf(object)
 
-const isCleanup = ({ kind }: Rule) => kind === 'historyLimit' || kind === 'jobExpired'
+const isCleanup = ({ kind }: DecisionRule) => kind === 'historyLimit' || kind === 'jobExpired'
 
 export const isScheduled = ({ type, wait }: Entry): boolean =>
   wait !== undefined && (type === 'autoscaler' || wait.type === 'schedule')

@@ -15,19 +15,19 @@ const requestInterval = seconds(10)
 const pausePerPod = millis(20)
 const freePodCount = 100
 
-export interface Clock {
+export interface AssessmentClock {
   now(): Micros
   /** Calls `observe` at exactly `time`. */
   observeAt(time: Micros, observe: () => void): void
 }
 
 export class AssessmentTimer {
-  readonly #clock: Clock
+  readonly #clock: AssessmentClock
   readonly #assess: () => void
   #pauseMin = 0
   #dueAt = Number.POSITIVE_INFINITY
 
-  constructor(clock: Clock, assess: () => void) {
+  constructor(clock: AssessmentClock, assess: () => void) {
     this.#clock = clock
     this.#assess = assess
   }

@@ -12,7 +12,7 @@ import type { Facts } from '../diagnosis/facts'
 import { nameOf } from '../diagnosis/verdict'
 import type { MaybeStatement, Statement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
-import { type Change, entryId, isHelmRollback, replicasOf, type Verb } from './changes'
+import { type ActionChange, entryId, isHelmRollback, replicasOf, type Verb } from './changes'
 import { subjectOf } from './inputs'
 import { jobCountsOf, triesStatement } from './job-tries'
 import { type Outcome, timed } from './outcome'
@@ -22,7 +22,7 @@ import { rolloutOutcome } from './rollout-outcome'
 import { works } from './tone'
 import { clusterWait, measurements } from './waits'
 
-const idOf = ({ object }: Change) => entryId(object)
+const idOf = ({ object }: ActionChange) => entryId(object)
 
 /** Undefined if the action asked for no other pods, and deleted nothing. */
 export function changeOutcome(
@@ -63,7 +63,7 @@ function completionOf(object: KubeObject): string | null | undefined {
 /** Names the action's workloads that work, beside those that don't. Undefined unless it has both. */
 export function contrastOf(group: ActionGroup, diagnosis: Diagnosis): MaybeStatement {
   const all = group.changesBy('created', 'updated')
-  const entryFor = (one: Change) => entryOf(diagnosis, idOf(one))
+  const entryFor = (one: ActionChange) => entryOf(diagnosis, idOf(one))
   const done = all.filter(({ object }) => completionOf(object))
   const hasAlarm = all.map(entryFor).some((one) => one?.counts && isAlarm(one))
   if (!hasAlarm && !(done[0] && all[1] && group.effects.of('restarted')[0])) return undefined
@@ -79,12 +79,12 @@ interface Present {
 
 function creationOutcome(
   group: ActionGroup,
-  created: readonly Change[],
+  created: readonly ActionChange[],
   present: Present,
 ): Outcome {
   const { diagnosis, facts } = present
   const counts = created.map((one) => entryOf(diagnosis, idOf(one))?.counts)
-  const [first, other] = created as [Change, Change?]
+  const [first, other] = created as [ActionChange, ActionChange?]
   const job = !other && first.object.kind === 'Job' ? (first.object as Job) : undefined
   const ends = created.map((one) => parseTime(completionOf(one.object) ?? ''))
   if (ends.every((end) => end !== undefined)) {
@@ -131,8 +131,8 @@ function creationOutcome(
 }
 
 /** For CronJobs, and for workloads that ask for no pods. */
-function idleOutcome(group: ActionGroup, created: readonly Change[], present: Present): Outcome {
-  const [first, other] = created as [Change, Change?]
+function idleOutcome(group: ActionGroup, created: readonly ActionChange[], present: Present): Outcome {
+  const [first, other] = created as [ActionChange, ActionChange?]
   const isCron = created.every(({ object }) => object.kind === 'CronJob')
   const verb = isCron && !(first.object as Job).spec.suspend ? 'scheduled' : 'created'
   const opening = { kind: 'wrote', writes: [{ verb, objects: created.map(subjectOf) }] } as const
@@ -154,7 +154,7 @@ function idleOutcome(group: ActionGroup, created: readonly Change[], present: Pr
   return { type, opening, statements: [...statements, ...remarks], tone: 'plain' }
 }
 
-function scalingOutcome(group: ActionGroup, scaled: readonly Change[], facts: Facts): Outcome {
+function scalingOutcome(group: ActionGroup, scaled: readonly ActionChange[], facts: Facts): Outcome {
   const counts = scaled.flatMap(({ object, before, step }): readonly Statement[] => {
     const range = {
       workload: nameOf(object),

@@ -9,7 +9,7 @@ import type { HelmRevision } from '../../lab/inspections/helm-release'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
-import { isWorkloadKind, type Workload, workloadProgress } from '../captions/workload-progress'
+import { isWorkloadKind, type RollingWorkload, workloadProgress } from '../captions/workload-progress'
 import { isRollout } from '../captions/workload-text'
 import { causeOf, pastTemplatesMax } from '../captions/workloads'
 import { nameOf } from '../diagnosis/verdict'
@@ -28,7 +28,7 @@ export type Verb =
   | 'changed'
 
 /** What an action did to one object. */
-export interface Change {
+export interface ActionChange {
   verb: Verb
   /** The latest version that was stored. */
   object: KubeObject
@@ -52,7 +52,7 @@ export const isRolloutVerb = (verb: Verb | undefined): boolean =>
   verb === 'updated' || verb === 'restarted' || verb === 'rolled-back'
 
 /** Whether a change is to a workload in a system namespace. */
-export const isAddOn = ({ object }: Change): boolean =>
+export const isAddOn = ({ object }: ActionChange): boolean =>
   isWorkloadKind(typeOf(object)) && isSystemNamespace(object.metadata.namespace)
 
 export const isHelmRollback = ({ release }: { release: HelmRevision | undefined }): boolean =>
@@ -62,7 +62,7 @@ export const replicasOf = (object: KubeObject | undefined): number | undefined =
   (object as ReplicaSet | undefined)?.spec?.replicas
 
 /** Returns the net effect of two writes to one object. */
-export function mergeChanges(first: Change | undefined, second: Change): Change {
+export function mergeChanges(first: ActionChange | undefined, second: ActionChange): ActionChange {
   if (!first || first.isGone) return second
   const isLesser =
     second.verb === 'changed' ||
@@ -76,7 +76,7 @@ export function mergeChanges(first: Change | undefined, second: Change): Change 
 export class ChangeReader {
   readonly #templatesByUid = new Map<string | undefined, readonly unknown[]>()
 
-  read(step: CauseStep, write: Write): Change {
+  read(step: CauseStep, write: Write): ActionChange {
     const { before, after } = write
     const object = (after ?? before) as KubeObject
     if (!after) this.#templatesByUid.delete(object.metadata.uid)
@@ -107,8 +107,8 @@ export class ChangeReader {
   /** Undefined if the pod template is the same. */
   #rolloutOf(before: KubeObject, after: KubeObject): Verb | undefined {
     const past = this.#templatesByUid.get(after.metadata.uid) ?? []
-    const was = workloadProgress(before as Workload)
-    const cause = causeOf(was, workloadProgress(after as Workload), past)
+    const was = workloadProgress(before as RollingWorkload)
+    const cause = causeOf(was, workloadProgress(after as RollingWorkload), past)
     if (!cause || !isRollout(cause)) return undefined
     this.#templatesByUid.set(after.metadata.uid, [...past, was.template].slice(-pastTemplatesMax))
     return cause.kind as Verb

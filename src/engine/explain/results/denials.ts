@@ -1,6 +1,6 @@
 // States a request of the user that was Forbidden: by the authorizer, with the nearest binding, or by a quota.
 import type { KubeObject } from '../../api/object'
-import type { User } from '../../api/rbac/access'
+import type { UserInfo } from '../../api/rbac/access'
 import { explainDenial, type RefusedRequest } from '../../api/rbac/explain'
 import { grantsOf, policyOf } from '../../api/rbac/policy'
 import type { Refusal } from '../../client/causes'
@@ -41,7 +41,7 @@ function nearestOf(request: RefusedRequest, objects: readonly KubeObject[]): May
 }
 
 /** It leaves out the bindings that every user has through a system group. */
-function ownBinding(user: User, scopes: readonly string[], objects: readonly KubeObject[]) {
+function ownBinding(user: UserInfo, scopes: readonly string[], objects: readonly KubeObject[]) {
   const policy = policyOf(objects)
   return scopes
     .flatMap((scope) => grantsOf(policy, user, scope))

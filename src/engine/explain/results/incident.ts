@@ -3,7 +3,7 @@ import { isFromFault } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import type { Micros } from '../../sim/time'
 import { typeOf } from '../references/object-type'
-import { type Change, entryId, isRolloutVerb } from './changes'
+import { type ActionChange, entryId, isRolloutVerb } from './changes'
 import type { VisitTally } from './visit-tally'
 
 /** The time from a fault's first harm until the cluster is whole again. It can span several actions. */
@@ -35,7 +35,7 @@ export class Incident {
   }
 
   /** Without the user's help, a pod on a lost node would be replaced later, or never. */
-  noteChange({ object, verb }: Change): void {
+  noteChange({ object, verb }: ActionChange): void {
     const node = typeOf(object) === 'Node' ? object.metadata.name : (object as Pod).spec?.nodeName
     const isRemoval = verb === 'deleted' || verb === 'evicted'
     const isOutOfService =

@@ -6,19 +6,19 @@ import { groupBy } from '../../std/group-by'
 import { nameOf } from '../diagnosis/verdict'
 import { labelsOnlyIn } from '../effects/effect-reader'
 import { WORKLOAD_TYPES } from '../references/pod-template'
-import type { Edit } from '../statements/action-kinds'
-import type { Subject, Subjects } from '../statements/kind'
+import type { MetadataEdit } from '../statements/action-kinds'
+import type { StatementSubject, Subjects } from '../statements/kind'
 import type { Statement } from '../statements/statement'
 import { writtenRevision } from '../stories/helm-steps'
 import { changedFields } from '../stories/write-clauses'
 import type { ActionGroup } from './action-group'
-import { type Change, replicasOf } from './changes'
+import { type ActionChange, replicasOf } from './changes'
 
-export const subjectOf = ({ object }: Change): Subject => nameOf(object)
+export const subjectOf = ({ object }: ActionChange): StatementSubject => nameOf(object)
 
 /** Returns deleted objects, the user's own workloads first. */
-export function deletedSubjects(changes: readonly Change[]): Subjects {
-  const rank = ({ object }: Change) =>
+export function deletedSubjects(changes: readonly ActionChange[]): Subjects {
+  const rank = ({ object }: ActionChange) =>
     controllerOf(object) ? 2 : WORKLOAD_TYPES.includes(object.kind ?? '') ? 0 : 1
   return changes.toSorted((a, b) => rank(a) - rank(b)).map(subjectOf)
 }
@@ -55,14 +55,14 @@ export function inputOf({ changes, command, shellChange, step }: ActionGroup): S
 }
 
 /** Undefined if the change's verb says enough. */
-function singleWrite(change: Change): Statement | undefined {
+function singleWrite(change: ActionChange): Statement | undefined {
   const { verb, written, before = written } = change
   const object = subjectOf(change)
   if (verb === 'scaled') return { kind: 'scaledTo', object, count: replicasOf(written) ?? 0 }
   if (verb === 'updated') return { kind: 'retemplated', object }
   if (verb === 'uncordoned') return { kind: 'uncordoned', object }
   if (verb !== 'changed') return undefined
-  const edits: readonly Edit[] = [
+  const edits: readonly MetadataEdit[] = [
     { verb: 'got', noun: 'taint', items: taintsOnlyIn(written, before).map(taintText) },
     { verb: 'lost', noun: 'taint', items: taintsOnlyIn(before, written).map(taintText) },
     { verb: 'got', noun: 'label', items: labelsOnlyIn(written, before) },

@@ -20,14 +20,14 @@ import { seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import { namesOrCount } from '../captions/narrator'
 import type { Facts } from '../diagnosis/facts'
-import type { ObjectStore } from '../diagnosis/object-store'
+import type { IndexedObjects } from '../diagnosis/object-store'
 import { labelsOnlyIn } from '../effects/effect-reader'
 import { typeOf } from '../references/object-type'
 import { podSpecReferences } from '../references/pod-spec-references'
 import { sharesText } from '../statements/request-kinds'
 import { type MaybeStatement, type Statement, statementsOf } from '../statements/statement'
 import type { ActionGroup } from './action-group'
-import type { Change } from './changes'
+import type { ActionChange } from './changes'
 import { subjectOf, taintsOnlyIn } from './inputs'
 import { externalAddressOf, sharesOf } from './routes'
 
@@ -38,12 +38,12 @@ interface Reason {
 }
 
 /** Returns nothing if the change needs no explanation. `it` begins a sentence about the object. */
-type Rule = (change: Change, facts: Facts, it: string) => Reason | string | false | undefined
+type Rule = (change: ActionChange, facts: Facts, it: string) => Reason | string | false | undefined
 
 const noPod = (...sentences: string[]): Reason => ({ spared: 'affected', sentences })
 const noRestart = (...sentences: string[]): Reason => ({ spared: 'restarted', sentences })
 const forNewPods = (subject: string) => noPod(`${subject} counts only for new pods.`)
-const activePods = (objects: ObjectStore, namespace: string | undefined) =>
+const activePods = (objects: IndexedObjects, namespace: string | undefined) =>
   objects.listIn<Pod>('Pod', namespace).filter(isPodActive)
 
 const node: Rule = ({ before, written }, { objects }) => {
@@ -200,13 +200,13 @@ const rules: ReadonlyMap<string, Rule> = new Map(
 )
 
 /** Returns the pods' references to a changed object. */
-const usesOf = ({ object }: Change, pods: readonly Pod[]) =>
+const usesOf = ({ object }: ActionChange, pods: readonly Pod[]) =>
   pods
     .flatMap(({ spec }) => [...podSpecReferences(spec, [])])
     .filter(({ type, name }) => type === object.kind && name === object.metadata.name)
 
 /** Undefined unless pods still have the old data of a changed ConfigMap or Secret. */
-export function oldConfiguration(group: ActionGroup, objects: ObjectStore): MaybeStatement {
+export function oldConfiguration(group: ActionGroup, objects: IndexedObjects): MaybeStatement {
   for (const change of group.changesBy('changed')) {
     const { metadata, data } = change.object as ConfigMap
     if (jsonEqual(data, (change.before as ConfigMap).data)) continue
@@ -222,7 +222,7 @@ export function oldConfiguration(group: ActionGroup, objects: ObjectStore): Mayb
 }
 
 /** Returns a running pod's image, if a command has loaded or pushed it. */
-function resentImage(command: ActionGroup['command'], objects: ObjectStore): string | undefined {
+function resentImage(command: ActionGroup['command'], objects: IndexedObjects): string | undefined {
   const detail = command?.detail as LabCommand | undefined
   if (detail?.type !== 'setImageTag' || !detail.source) return undefined
   if (detail.places.includes(dockerPlace)) return undefined

@@ -17,7 +17,7 @@ import { inputOf } from './inputs'
 import { noEffectOf } from './no-effect'
 import { type Outcome, timed } from './outcome'
 import { guessedSuccessOf, remarksOf, standInsOf, warningsOf } from './remarks'
-import { pathsOf, type Routes, routesOf } from './routes'
+import { pathsOf, type RouteStatements, routesOf } from './routes'
 import { outcomeSurprises } from './surprises'
 import { lateRequests } from './waits'
 
@@ -62,7 +62,7 @@ function askedOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): O
 }
 
 /** For any other group: what Kubernetes did, or that it did nothing. */
-function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, routes: Routes): Outcome {
+function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, routes: RouteStatements): Outcome {
   const { effects, changes, command, cleanup } = group
   const statements = remarksOf(group, diagnosis)
   const base = {

@@ -37,7 +37,7 @@ interface Span {
   expiryCount: number
 }
 
-export class Phases {
+export class ActionPhases {
   /** The latest phases, oldest first. */
   readonly all: Phase[] = []
   /** The phases' waits. Each lasts until the next begins, and is undefined between two phases. */

@@ -16,7 +16,7 @@ import { nameOf } from '../diagnosis/verdict'
 import { typeOf } from '../references/object-type'
 import type { MaybeStatement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
-import { type Change, entryId, replicasOf } from './changes'
+import { type ActionChange, entryId, replicasOf } from './changes'
 import { deletedSubjects, subjectOf } from './inputs'
 import type { Outcome } from './outcome'
 import { clusterWait, containerStop } from './waits'
@@ -27,7 +27,7 @@ const evictionRetryTime = seconds(6)
 /** The namespace controller has begun to delete a namespace's contents by then. */
 const namespaceDelay = seconds(7)
 
-const nodeOf = ({ object }: Change) => (object as Pod).spec?.nodeName
+const nodeOf = ({ object }: ActionChange) => (object as Pod).spec?.nodeName
 
 /** Undefined unless the user has uncordoned a node after evictions from it. */
 function undoneDrain(group: ActionGroup, node: string): Outcome | undefined {
@@ -105,7 +105,7 @@ export function drainOutcome(
 }
 
 /** Undefined unless a StatefulSet that was deleted or scaled down has left its first missing pod's claim. */
-export function keptClaims(changes: readonly Change[], objects: Facts['objects']): MaybeStatement {
+export function keptClaims(changes: readonly ActionChange[], objects: Facts['objects']): MaybeStatement {
   const keeper = changes.find(({ object, verb }) => {
     if (typeOf(object) !== 'StatefulSet') return false
     const { metadata, spec } = object as StatefulSet
@@ -145,7 +145,7 @@ export function deletionOutcome(
   const released = deleted.find(
     ({ before }) => before?.metadata.deletionTimestamp && before.metadata.finalizers?.[0],
   )
-  const isBare = ({ object }: Change) => typeOf(object) === 'Pod' && !controllerOf(object)
+  const isBare = ({ object }: ActionChange) => typeOf(object) === 'Pod' && !controllerOf(object)
   const [last] = deleted.filter(isBare).toSorted((a, b) => b.writtenAt - a.writtenAt)
   const isSlow = last?.isGone && last.writtenAt - group.from >= namedWaitMin
   const period = isSlow ? { from: group.from, to: last.writtenAt } : undefined
@@ -167,7 +167,7 @@ export function deletionOutcome(
 const protectedKinds = ['PersistentVolumeClaim', 'Pod', 'Service']
 
 function heldStatements(
-  held: Change,
+  held: ActionChange,
   diagnosis: Diagnosis,
   objects: Facts['objects'],
 ): readonly MaybeStatement[] {

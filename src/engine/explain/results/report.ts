@@ -3,12 +3,12 @@ import { type Alarm, alarmsOf, isOutage, machineOf } from '../../lab/diagnosis/a
 import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import { longText, nameIndexOf } from '../../lab/diagnosis/text'
-import type { ActionReport, Problem } from '../../lab/explanations/result'
+import type { ActionReport, ProblemLine } from '../../lab/explanations/result'
 import type { Micros } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import type { Facts } from '../diagnosis/facts'
 import { withDistinctSubjects } from '../statements/distinct-subjects'
-import { canLead, type Lead, type Sentence, selectLead } from '../statements/select'
+import { canLead, type ResultSentences, type Sentence, selectLead } from '../statements/select'
 import {
   type MaybeStatement,
   rankOf,
@@ -47,24 +47,24 @@ export interface Present {
 type Worded = 'text' | 'detail' | 'rest' | 'lead' | 'topics' | 'problem' | 'action'
 
 /** A report before it is put into words. */
-export interface Account extends Omit<ActionReport, Worded> {
+export interface ResultSummary extends Omit<ActionReport, Worded> {
   /** Since when its statements count pods, waits and requests. */
   readonly from: Micros
   /** When its own first input came. That is later if it goes on with an earlier healing. */
   readonly ownFrom: Micros
   /** The first place's whole account. The first opens `lab result`. */
   readonly statements: readonly Statement[]
-  readonly lead: Lead
+  readonly lead: ResultSentences
   /** Undefined while all is well, and during an ordinary start. */
   readonly problem: ProblemAccount | undefined
 }
 
-export interface ProblemAccount extends Pick<Problem, 'tone' | 'source' | 'guessedPod'> {
+export interface ProblemAccount extends Pick<ProblemLine, 'tone' | 'source' | 'guessedPod'> {
   readonly statements: readonly Statement[]
   readonly others: readonly Statement[]
 }
 
-export function accountOf(group: ActionGroup, present: Present): Account {
+export function accountOf(group: ActionGroup, present: Present): ResultSummary {
   const { diagnosis, now } = present
   const problems = group.problemsIn(diagnosis)
   const alarms = rankedAlarms(group, problems, present)
@@ -142,8 +142,8 @@ export function accountOf(group: ActionGroup, present: Present): Account {
 /** A refusal is a result. What is wrong stays in the second place. */
 export function refusalAccount(
   { diagnosis, now }: Pick<Present, 'diagnosis' | 'now'>,
-  { statements, step, actedAt }: Pick<Account, 'statements' | 'step' | 'actedAt'>,
-): Account {
+  { statements, step, actedAt }: Pick<ResultSummary, 'statements' | 'step' | 'actedAt'>,
+): ResultSummary {
   const alarms = alarmsOf(
     diagnosis.entries.filter((one) => !isRelieved(one)),
     now,
@@ -171,7 +171,7 @@ const topicsOf = (statements: readonly MaybeStatement[]): string =>
 
 /** Puts an account into words. */
 export function reportOf(
-  { from: _, ownFrom: __, statements, lead, problem, ...rest }: Account,
+  { from: _, ownFrom: __, statements, lead, problem, ...rest }: ResultSummary,
   { entries }: Diagnosis,
 ): Omit<ActionReport, 'action'> {
   const names = nameIndexOf(entries)

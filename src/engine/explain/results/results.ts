@@ -22,7 +22,7 @@ import { WORKLOAD_TYPES } from '../references/pod-template'
 import type { Statement } from '../statements/statement'
 import { writtenRevision } from '../stories/helm-steps'
 import { type ActionGroup, type Assessment, isRoutine } from './action-group'
-import { AssessmentTimer, type Clock } from './assessment-timer'
+import { AssessmentTimer, type AssessmentClock } from './assessment-timer'
 import { ChangeReader, entryId, replicasOf } from './changes'
 import { denialsOf } from './denials'
 import { Groups } from './groups'
@@ -31,9 +31,9 @@ import { type InterimNotes, interimNotes } from './interim'
 import { updateOutages } from './outages'
 import { outcomeOf } from './outcomes'
 import { sharesResult } from './own-facts'
-import { Phases } from './phases'
+import { ActionPhases } from './phases'
 import { refusalsOf } from './refusals'
-import { type Account, accountOf, refusalAccount, reportOf } from './report'
+import { type ResultSummary, accountOf, refusalAccount, reportOf } from './report'
 import { reversalOf } from './reversals'
 import { isLoss } from './turnover'
 import { VisitTally } from './visit-tally'
@@ -59,7 +59,7 @@ const shellChanges: ReadonlySet<string> = new Set([
 /** An autoscaler has measured a new load, or taken its next step, within this time. */
 const autoscalerLag = minutes(2)
 
-export interface ResultSources extends Clock, Steps {
+export interface ResultSources extends AssessmentClock, Steps {
   /** The cluster at this instant, without what differs between replays. Not called during a write. */
   facts(): Facts
   /** When the oldest unfinished visit began. Infinite if there is none. */
@@ -85,7 +85,7 @@ type State =
 /** It only reads, so it never changes a run. */
 export class Results {
   /** Those of all groups, for the timeline. */
-  readonly phases = new Phases()
+  readonly phases = new ActionPhases()
   outages: readonly Outage[] = []
   readonly #visits = new VisitTally()
   readonly #sources: ResultSources
@@ -124,7 +124,7 @@ export class Results {
   }
 
   /** Returns the statements that a diagnosis of the present gives. Undefined before the first action. */
-  account(diagnosis: Diagnosis): Account | undefined {
+  account(diagnosis: Diagnosis): ResultSummary | undefined {
     const group = this.#groups.front
     const { facts, refusedWrites } = this.#sources
     const refused = refusedWrites().filter(({ action, at }) =>

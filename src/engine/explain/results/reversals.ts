@@ -5,7 +5,7 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import { writeOf } from '../../client/causes'
 import { objectId } from '../../lab/diagnosis/diagnosis'
 import type { CauseStep } from '../../sim/causes'
-import type { ObjectStore } from '../diagnosis/object-store'
+import type { IndexedObjects } from '../diagnosis/object-store'
 import { nameOf } from '../diagnosis/verdict'
 import { ownerDeletionOf, type Steps, searchCauses } from '../effects/cause-search'
 import type { Reversed, Undoing } from '../statements/action-kinds'
@@ -82,7 +82,7 @@ function successionOf(input: CauseStep, created: KubeObject): Undoing | undefine
 /** Returns what the controller works from. Undefined if no object tells it what to do. */
 function sourceOf(
   { input, object, actor, undoing }: Reversal,
-  objects: ObjectStore,
+  objects: IndexedObjects,
 ): Pick<Reversed, 'source' | 'field'> {
   const own = nameOf(object)
   if (actor === 'horizontal-pod-autoscaler' && undoing.type === 'scaled') {
@@ -99,7 +99,7 @@ function sourceOf(
 }
 
 /** States the group's first reversal. Undefined if it has none, or has deleted the source too. */
-export function reversalStatement(group: ActionGroup, objects: ObjectStore): MaybeStatement {
+export function reversalStatement(group: ActionGroup, objects: IndexedObjects): MaybeStatement {
   const [reversal] = group.reversals.values()
   if (!reversal) return undefined
   const { object, actor, undoing } = reversal

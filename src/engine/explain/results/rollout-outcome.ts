@@ -3,28 +3,28 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { KubeObject } from '../../api/object'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
-import { type Workload, workloadProgress } from '../captions/workload-progress'
+import { type RollingWorkload, workloadProgress } from '../captions/workload-progress'
 import type { MaybeStatement, Statement } from '../statements/statement'
-import type { Pace } from '../statements/workload-kinds'
+import type { RolloutPace } from '../statements/workload-kinds'
 import { changedPaths } from '../stories/field-changes'
 import type { ActionGroup } from './action-group'
-import { type Change, entryId, isHelmRollback, replicasOf } from './changes'
+import { type ActionChange, entryId, isHelmRollback, replicasOf } from './changes'
 import { inputOf, subjectOf } from './inputs'
 import { type Outcome, timed } from './outcome'
 import { standInImagesOf } from './remarks'
 import { works } from './tone'
 
-const progressOf = ({ object }: Change) => workloadProgress(object as Workload)
+const progressOf = ({ object }: ActionChange) => workloadProgress(object as RollingWorkload)
 
 export function rolloutOutcome(
   group: ActionGroup,
-  rollouts: readonly Change[],
+  rollouts: readonly ActionChange[],
   diagnosis: Diagnosis,
 ): Outcome {
   const unfinished = rollouts.flatMap((one) => unfinishedOf(one) ?? [])
   const scalings = rollouts.map(scalingOf)
   // Without a rule that holds pods back, the controller just hasn't acted yet.
-  const isBehind = (one: Change) => progressOf(one).updated < progressOf(one).desired
+  const isBehind = (one: ActionChange) => progressOf(one).updated < progressOf(one).desired
   if (rollouts.some((one) => isBehind(one) && !unfinishedOf(one)))
     return {
       type: 'updated',
@@ -35,7 +35,7 @@ export function rolloutOutcome(
     }
   if (rollouts.map(progressOf).every(({ desired, updated }) => desired > 0 && updated === 0))
     return { type: 'noEffect', statements: [...unfinished, ...scalings], tone: 'plain' }
-  const [first, other] = rollouts as [Change, Change?]
+  const [first, other] = rollouts as [ActionChange, ActionChange?]
   const running = rollouts.filter((one) => progressOf(one).desired > 0)
   const [counted = first] = running
   const { images, desired: count } = progressOf(counted)
@@ -72,7 +72,7 @@ export function rolloutOutcome(
 }
 
 /** Undefined if all of a workload's pods have its template. */
-function unfinishedOf(change: Change): Statement | undefined {
+function unfinishedOf(change: ActionChange): Statement | undefined {
   const workload = subjectOf(change)
   const { desired, updated, partition, isOnDelete } = progressOf(change)
   if (updated >= desired) return undefined
@@ -82,14 +82,14 @@ function unfinishedOf(change: Change): Statement | undefined {
 }
 
 /** Undefined unless the action has changed the number of pods too. */
-function scalingOf(change: Change): Statement | undefined {
+function scalingOf(change: ActionChange): Statement | undefined {
   const [from, to] = [replicasOf(change.before), replicasOf(change.object)]
   if (from === undefined || to === undefined || from === to) return undefined
   return { kind: 'alsoScaled', workload: subjectOf(change), from, to }
 }
 
 /** Undefined if the controller hasn't replaced a pod of the workload. */
-export function updateRuleOf(group: ActionGroup, change: Change) {
+export function updateRuleOf(group: ActionGroup, change: ActionChange) {
   const workload = subjectOf(change)
   return (
     group.ruleOf('rollingLimits', workload) ??
@@ -99,7 +99,7 @@ export function updateRuleOf(group: ActionGroup, change: Change) {
 }
 
 /** A pace holds only for a workload whose number of pods has stayed, and that has lost none otherwise. */
-function paceOf(group: ActionGroup, change: Change): Pace {
+function paceOf(group: ActionGroup, change: ActionChange): RolloutPace {
   const rule = updateRuleOf(group, change)
   const { ended } = group.turnover.of(subjectOf(change))
   if (ended.some(({ effect }) => !/^(template|count)$/.test(effect.reason))) return undefined
@@ -110,8 +110,8 @@ function paceOf(group: ActionGroup, change: Change): Pace {
 }
 
 /** Empty unless the controllers have replaced pods, by rules that they recorded. */
-function replacementOf(group: ActionGroup, rollouts: readonly Change[]): readonly MaybeStatement[] {
-  const [first, second, third] = rollouts as [Change, Change?, Change?]
+function replacementOf(group: ActionGroup, rollouts: readonly ActionChange[]): readonly MaybeStatement[] {
+  const [first, second, third] = rollouts as [ActionChange, ActionChange?, ActionChange?]
   const [pace, otherPace] = [paceOf(group, first), second && paceOf(group, second)]
   const workload = subjectOf(first)
   if (second) {
@@ -141,9 +141,9 @@ function replacementOf(group: ActionGroup, rollouts: readonly Change[]): readonl
 }
 
 /** Undefined unless the action has changed more than the image in a workload's template. */
-function templateEdit(change: Change): MaybeStatement {
+function templateEdit(change: ActionChange): MaybeStatement {
   const [old, present] = [change.before, change.written].map(
-    (one) => (one as Workload).spec.template,
+    (one) => (one as RollingWorkload).spec.template,
   )
   const paths = changedPaths(old as KubeObject, present as KubeObject)
   const fields = [

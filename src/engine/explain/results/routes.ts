@@ -8,7 +8,7 @@ import { isPodActive } from '../../api/workloads/pod-phase'
 import { type Diagnosis, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import { groupBy } from '../../std/group-by'
-import type { ObjectStore } from '../diagnosis/object-store'
+import type { IndexedObjects } from '../diagnosis/object-store'
 import { nameOf } from '../diagnosis/verdict'
 import { workloadOf } from '../effects/cause-search'
 import { readyPodsOf } from '../effects/effect-reader'
@@ -16,7 +16,7 @@ import type { PodShares } from '../statements/request-kinds'
 import type { Statement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
 
-export interface Routes {
+export interface RouteStatements {
   /** What the action doesn't imply, such as another workload's pods. */
   readonly major: readonly Statement[]
   /** What the action implies, such as the pods of a higher count. */
@@ -27,7 +27,7 @@ export interface Routes {
 const servicesMax = 2
 const pathsMax = 3
 
-const podsOf = ({ pods, workloads }: Effect, objects: ObjectStore): readonly Pod[] =>
+const podsOf = ({ pods, workloads }: Effect, objects: IndexedObjects): readonly Pod[] =>
   pods
     .flatMap((name) => objects.get<Pod>('Pod', `${workloads[0]?.namespace}/${name}`) ?? [])
     .filter(isPodActive)
@@ -62,7 +62,7 @@ export function pathsOf({ changes }: ActionGroup, diagnosis: Diagnosis): readonl
 }
 
 /** Says where the Services whose endpoints have changed lead now. */
-export function routesOf({ effects }: ActionGroup, objects: ObjectStore): Routes {
+export function routesOf({ effects }: ActionGroup, objects: IndexedObjects): RouteStatements {
   const [major, minor]: [Statement[], Statement[]] = [[], []]
   const byService = groupBy(
     [...effects.of('joined'), ...effects.of('left')],

@@ -38,7 +38,7 @@ export const isOutdated = (
       statement.subjects.map(objectId).includes(entry.id) && !works(entry, group, diagnosis),
   )
 
-export interface Evidence {
+export interface ToneInput {
   readonly diagnosis: Diagnosis
   /** The group's own. */
   readonly problems: readonly Entry[]
@@ -52,7 +52,7 @@ export interface Evidence {
   readonly isCardRed: boolean
 }
 
-export function toneOf(group: ActionGroup, evidence: Evidence): ActionReport['tone'] {
+export function toneOf(group: ActionGroup, evidence: ToneInput): ActionReport['tone'] {
   const { diagnosis, problems, outcome, isOpen, statements, isFailing, isCardRed } = evidence
   if (group.obstaclesAmong(problems).some(({ state }) => state === 'stuck')) return 'bad'
   if (!outcome) {

@@ -6,9 +6,9 @@ import { objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import type { Micros } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
-import type { ObjectStore } from '../diagnosis/object-store'
+import type { IndexedObjects } from '../diagnosis/object-store'
 import { nameOf } from '../diagnosis/verdict'
-import type { Subject } from '../statements/kind'
+import type { StatementSubject } from '../statements/kind'
 import type { MaybeStatement } from '../statements/statement'
 import type { Claims } from '../statements/workload-kinds'
 
@@ -54,7 +54,7 @@ export class Turnover {
     if (list.length < recordsMax) list.push(lost)
   }
 
-  of(workload: Subject): Record<'ended' | 'added', readonly PodTurn[]> {
+  of(workload: StatementSubject): Record<'ended' | 'added', readonly PodTurn[]> {
     const own = this.pods.filter(
       ({ effect }) => objectId(effect.workloads[0]!) === objectId(workload),
     )
@@ -78,7 +78,7 @@ export class Turnover {
   }
 
   /** A claim is lost once its volume is gone too. */
-  losses(objects: ObjectStore): readonly MaybeStatement[] {
+  losses(objects: IndexedObjects): readonly MaybeStatement[] {
     const isBack = (pod: Pod) => {
       const present = objects.get('Pod', keyOf(pod))
       return present && present.metadata.uid !== pod.metadata.uid
@@ -99,7 +99,7 @@ export class Turnover {
   /** `micros` is how long a healing took. It is undefined if the user has shortened that. */
   replacements(
     healing: { readonly micros: Micros | undefined } | undefined,
-    objects: ObjectStore,
+    objects: IndexedObjects,
   ): readonly MaybeStatement[] {
     const all = this.#replaced(objects)
     const backgrounds = all
@@ -130,7 +130,7 @@ export class Turnover {
   }
 
   /** Returns the workloads whose lost pods have successors that all mount their claims in one way. */
-  #replaced(objects: ObjectStore) {
+  #replaced(objects: IndexedObjects) {
     const isThere = (pod: Pod) => {
       const { uid, deletionTimestamp } = objects.get('Pod', keyOf(pod))?.metadata ?? {}
       return uid === pod.metadata.uid && !deletionTimestamp

@@ -1,20 +1,20 @@
 // The user's requests that stopped at a boundary: the cluster's edge, the authorizer or a quota.
-import { type AccessAttributes, combinedResource, type User } from '../../api/rbac/access'
+import { type AccessAttributes, combinedResource, type UserInfo } from '../../api/rbac/access'
 import type { NearMiss } from '../../api/rbac/explain'
 import type { EdgeStop } from '../../lab/traffic/requests'
-import { kind, type Subject, title } from './kind'
+import { kind, type StatementSubject, title } from './kind'
 
-type Denied = { user: User; access: AccessAttributes }
+type Denied = { user: UserInfo; access: AccessAttributes }
 
 /** It has the `limit` that the object would exceed, such as `pods=2`, or else the `field` that it lacks. */
 type OverQuota = {
   quota: string
-  object: Subject
+  object: StatementSubject
   limit?: string | undefined
   field?: string | undefined
 }
 
-function userText({ user }: User): string {
+function userText({ user }: UserInfo): string {
   const [, namespace, account] = /^system:serviceaccount:(.+):(.+)$/.exec(user) ?? []
   return account ? `ServiceAccount ${account} of ${namespace}` : user
 }
@@ -38,18 +38,18 @@ export const accessKinds = {
     'point',
     ({ user, access }: Denied) => `${userText(user)} may not ${accessText(access)}.`,
   ),
-  boundElsewhere: kind('warning', ({ binding, access }: Denied & { binding: Subject }) => [
+  boundElsewhere: kind('warning', ({ binding, access }: Denied & { binding: StatementSubject }) => [
     `RoleBinding ${binding.name} covers only the namespace ${binding.namespace}.`,
     ...(access.namespace ? [] : ['The cluster scope needs a ClusterRoleBinding.']),
   ]),
   nearMiss: kind(
     'warning',
-    ({ object, text }: Denied & Omit<NearMiss, 'object' | 'field'> & { object: Subject }) =>
+    ({ object, text }: Denied & Omit<NearMiss, 'object' | 'field'> & { object: StatementSubject }) =>
       `${title(object)} ${text}`,
   ),
   roleLacksRule: kind(
     'warning',
-    ({ binding, role }: Denied & { binding: Subject; role: string }) =>
+    ({ binding, role }: Denied & { binding: StatementSubject; role: string }) =>
       `${title(binding)} grants the ${role}, which has no rule for that.`,
   ),
   unbound: kind('warning', (_: Denied) => 'No RoleBinding or ClusterRoleBinding allows that.'),

@@ -6,7 +6,7 @@ import type { StepAction } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import { shortenEnd } from '../../std/shorten'
 import { actorTitle } from '../stories/actors'
-import { type Mutation, mutationText } from '../stories/admission-items'
+import { type MutationItem, mutationText } from '../stories/admission-items'
 import { describeCommand } from '../stories/command-clauses'
 import { helmAction } from '../stories/helm-steps'
 import { formatFields } from '../stories/write-clauses'
@@ -15,13 +15,13 @@ import {
   kind,
   names,
   pods,
-  type Subject,
+  type StatementSubject,
   type Subjects,
   title,
   titles,
 } from './kind'
 
-type About = { object: Subject }
+type About = { object: StatementSubject }
 
 export type Finish =
   | 'Running'
@@ -39,7 +39,7 @@ function after(micros: Micros | undefined, preposition = 'after'): string {
   return ` ${preposition} ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
 }
 
-export interface Edit {
+export interface MetadataEdit {
   readonly verb: 'got' | 'lost'
   readonly noun: 'taint' | 'label'
   readonly items: readonly string[]
@@ -61,7 +61,7 @@ export type Undoing =
   | { readonly type: 'restored'; readonly fields: readonly string[] }
 
 /** `source` is the object that the controller works from, and `field` the part of it that decided. */
-export type Reversed = About & { actor: string; undoing: Undoing; source?: Subject; field?: string }
+export type Reversed = About & { actor: string; undoing: Undoing; source?: StatementSubject; field?: string }
 
 function undoingText({ object, undoing }: Reversed): string {
   switch (undoing.type) {
@@ -94,7 +94,7 @@ function reversalText(reversed: Reversed): readonly string[] {
   return [`${controller} ${undoingText(reversed)}.`, ...advice]
 }
 
-type Hook = { hook: Subject; events: readonly string[] }
+type Hook = { hook: StatementSubject; events: readonly string[] }
 
 export const actionKinds = {
   finished: kind('opening', ({ verb, micros }: { verb: Finish; micros: Micros }) => {
@@ -127,7 +127,7 @@ export const actionKinds = {
     return `${clauses.length === 2 ? clauses.join(', and ') : formatList(clauses)}.`
   }),
   uncordoned: kind('input', ({ object }: About) => `${object.name} was uncordoned.`),
-  marked: kind('input', ({ object, verb, noun, items }: About & Edit) =>
+  marked: kind('input', ({ object, verb, noun, items }: About & MetadataEdit) =>
     items.length > 2
       ? `${title(object)} ${verb} ${items.length} ${noun}s.`
       : `${title(object)} ${verb} the ${pluralize(items.length, noun)} ${formatList(items)}.`,
@@ -143,7 +143,7 @@ export const actionKinds = {
       `${title(object)} was scaled to ${pods(count)}.`,
   ),
   retemplated: kind('input', ({ object }: About) => `${title(object)} got a new pod template.`),
-  mutated: kind('aside', (mutation: Mutation) => mutationText(mutation)),
+  mutated: kind('aside', (mutation: MutationItem) => mutationText(mutation)),
   revision: kind(
     'detail',
     ({ name, revision }: { name: string; revision: number }) =>

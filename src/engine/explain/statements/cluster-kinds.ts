@@ -3,7 +3,7 @@ import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { machineNames } from '../../lab/diagnosis/wording'
 import { sentencesOf } from '../../lab/explanations/result'
 import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
-import { kind, pods, type Subject, type Subjects } from './kind'
+import { kind, pods, type StatementSubject, type Subjects } from './kind'
 
 type OnNode = { node: string }
 type Leaders = { etcd: string | undefined; roles: readonly string[]; machine: string | undefined }
@@ -102,11 +102,11 @@ export const clusterKinds = {
   /** `no-effect.ts` has its sentences. */
   whyNoEffect: kind(
     'detail',
-    ({ sentences }: { object: Subject; sentences: readonly string[] }) => sentences,
+    ({ sentences }: { object: StatementSubject; sentences: readonly string[] }) => sentences,
   ),
   oldConfiguration: kind(
     'note',
-    (uses: { object: Subject; hasVariables: boolean; hasFiles: boolean }) => [
+    (uses: { object: StatementSubject; hasVariables: boolean; hasFiles: boolean }) => [
       `A changed ${uses.object.kind} restarts no pod.`,
       !uses.hasFiles
         ? 'Variables keep their old values until the containers start again.'

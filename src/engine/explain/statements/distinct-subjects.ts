@@ -1,8 +1,8 @@
 import { distinctName, type NameIndex } from '../../lab/explanations/distinct-names'
 import { isPlainObject } from '../../std/plain-object'
-import type { Subject } from './kind'
+import type { StatementSubject } from './kind'
 
-const isSubject = (value: object): value is Subject =>
+const isSubject = (value: object): value is StatementSubject =>
   'kind' in value && 'namespace' in value && 'name' in value
 
 /** Returns a copy of a statement's data whose subjects have distinct names. It is only for its words. */

@@ -3,9 +3,9 @@ import type { RuleOf } from '../../client/rules'
 import { countdownText } from '../../lab/explanations/caption'
 import { formatCount } from '../../lab/explanations/words'
 import type { Micros } from '../../sim/time'
-import { kind, paceText, pods, type Subject, title } from './kind'
+import { kind, paceText, pods, type StatementSubject, title } from './kind'
 
-type About = { workload: Subject }
+type About = { workload: StatementSubject }
 /** `isSerial` for a Job of one pod, each of whose failures is one try. */
 type Tries = About & { failed: number; limit: number; isSerial: boolean }
 

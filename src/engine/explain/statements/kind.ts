@@ -5,8 +5,8 @@ import type { StepObject } from '../../sim/causes'
 import { namesOrCount } from '../captions/narrator'
 
 /** An object that a statement is about. */
-export type Subject = StepObject
-export type Subjects = readonly Subject[]
+export type StatementSubject = StepObject
+export type Subjects = readonly StatementSubject[]
 
 /** What a statement is to its result. `select.ts` has the order of the ranks. */
 export type Rank =
@@ -48,18 +48,18 @@ export type Rank =
   | 'input'
 
 /** One sentence, or several. */
-export type Words = string | readonly string[]
+export type Sentences = string | readonly string[]
 
-export interface Kind<Figures> {
+export interface KindDefinition<Figures> {
   readonly rank: Rank
-  readonly words: (figures: Figures) => Words
+  readonly words: (figures: Figures) => Sentences
 }
 
 /** Infers a kind's subjects and figures from the parameter of `words`. */
 export const kind = <Figures = object>(
   rank: Rank,
-  words: (figures: Figures) => Words,
-): Kind<NoInfer<Figures>> => ({ rank, words })
+  words: (figures: Figures) => Sentences,
+): KindDefinition<NoInfer<Figures>> => ({ rank, words })
 
 /** Adds the namespace where two subjects would read the same, and the kind where they still would. */
 function labelsOf(subjects: Subjects, hasKinds: boolean): readonly string[] {
@@ -79,7 +79,7 @@ export const names = (subjects: Subjects, noun = 'workload'): string =>
 export const titles = (subjects: Subjects): string =>
   namesOrCount(labelsOf(subjects, true), 'object')
 
-export const title = (subject: Subject): string => titles([subject])
+export const title = (subject: StatementSubject): string => titles([subject])
 
 /** The most objects that a deletion names. */
 const deletedMax = 3

@@ -1,8 +1,8 @@
 // How far an open action has come. Each must be true at the moment when it is shown.
 import { formatCount, pluralize } from '../../lab/explanations/words'
-import { kind, pods, type Subject, type Subjects, title } from './kind'
+import { kind, pods, type StatementSubject, type Subjects, title } from './kind'
 
-type About = { workload: Subject }
+type About = { workload: StatementSubject }
 
 export const progressKinds = {
   readyOf: kind(
@@ -49,7 +49,7 @@ export const progressKinds = {
   pulling: kind('progress', () => 'The kubelets are pulling images.'),
   autoscalerWaits: kind(
     'progress',
-    ({ isDown }: { autoscaler: Subject; isDown: boolean }) =>
+    ({ isDown }: { autoscaler: StatementSubject; isDown: boolean }) =>
       `The autoscaler waits${isDown ? ', in case the load returns' : ''}.`,
   ),
   worksAgain: kind('progress', () => 'The cluster works again.'),

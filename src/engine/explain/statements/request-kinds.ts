@@ -12,14 +12,14 @@ import { hopText } from '../../lab/traffic/hop-text'
 import type { Hop } from '../../lab/traffic/hops'
 import type { Micros } from '../../sim/time'
 import { podsText } from '../effects/effect-text'
-import { kind, type Subject, title } from './kind'
+import { kind, type StatementSubject, title } from './kind'
 
 /** `request` stands for visits and the browser's loads together. */
 export type RequestNoun = 'visit' | 'load' | 'request'
 type Counted = { noun: RequestNoun }
 
 /** Numbers of pods by their workloads, the largest first. */
-export type PodShares = readonly { readonly workload: Subject; readonly count: number }[]
+export type PodShares = readonly { readonly workload: StatementSubject; readonly count: number }[]
 
 /** Returns `3 pods of web and a pod of canary`. */
 export function sharesText(shares: PodShares): string {
@@ -28,7 +28,7 @@ export function sharesText(shares: PodShares): string {
 }
 
 /** `selector` is undefined if the action has nothing to do with it. */
-type Route = { service: Subject; ready: PodShares; left: PodShares; selector: string | undefined }
+type Route = { service: StatementSubject; ready: PodShares; left: PodShares; selector: string | undefined }
 
 const routeText = ({ service, ready, left, selector }: Route) => [
   `${title(service)} now leads to ${sharesText(ready)}${left[0] ? `, and no longer to ${sharesText(left)}` : ''}.`,
@@ -73,17 +73,17 @@ export const requestKinds = {
   routesAsAsked: kind('detail', routeText),
   unrouted: kind(
     'note',
-    ({ service, pods }: { service: Subject; pods: readonly Subject[] }) =>
+    ({ service, pods }: { service: StatementSubject; pods: readonly StatementSubject[] }) =>
       `${title(service)} no longer leads to the unready ${pluralize(pods.length, 'pod')}.`,
   ),
   externalAddress: kind(
     'note',
-    ({ service, address }: { service: Subject; address: string }) =>
+    ({ service, address }: { service: StatementSubject; address: string }) =>
       `${title(service)} got the external address ${address}.`,
   ),
   ingressPaths: kind(
     'note',
-    (all: { ingress: Subject; paths: readonly { url: string; service: string }[] }) => {
+    (all: { ingress: StatementSubject; paths: readonly { url: string; service: string }[] }) => {
       const paths = all.paths.map(({ url, service }) => `${url} to ${service}`)
       return `${title(all.ingress)} sends ${formatList(paths)}.`
     },

@@ -47,7 +47,7 @@ export interface Sentence {
   readonly index: number
 }
 
-export interface Lead {
+export interface ResultSentences {
   readonly headline: Sentence
   /** Undefined if nothing follows, or if it has no room. */
   readonly detail: Sentence | undefined
@@ -61,7 +61,7 @@ const textOf = ({ statement, index }: Sentence): string => wordsOf(statement)[in
 export const canLead = (statement: Statement): boolean => headlineRanks.includes(rankOf(statement))
 
 /** Ties in rank go to the earlier statement. At least one statement must satisfy `canLead`. */
-export function selectLead(statements: readonly Statement[]): Lead {
+export function selectLead(statements: readonly Statement[]): ResultSentences {
   const ranked = (rank: Rank) => statements.filter((one) => rankOf(one) === rank)
   const [first] = headlineRanks.flatMap(ranked) as [Statement]
   const headline = { statement: first, index: 0 }

@@ -4,7 +4,7 @@ import { accessKinds } from './access-kinds'
 import { actionKinds } from './action-kinds'
 import { clusterKinds } from './cluster-kinds'
 import { jobKinds } from './job-kinds'
-import type { Kind, Rank } from './kind'
+import type { KindDefinition, Rank } from './kind'
 import { progressKinds } from './progress-kinds'
 import { requestKinds } from './request-kinds'
 import { workloadKinds } from './workload-kinds'
@@ -50,4 +50,4 @@ export function topicOf(statement: Statement): string {
 
 /** Returns a statement's sentences. */
 export const wordsOf = (statement: Statement): readonly string[] =>
-  [(kinds[statement.kind] as Kind<unknown>).words(statement)].flat()
+  [(kinds[statement.kind] as KindDefinition<unknown>).words(statement)].flat()

@@ -13,13 +13,13 @@ import {
   names,
   paceText,
   pods,
-  type Subject,
+  type StatementSubject,
   type Subjects,
   title,
   titles,
 } from './kind'
 
-type About = { workload: Subject }
+type About = { workload: StatementSubject }
 type AboutAll = { workloads: Subjects }
 type Range = About & { from: number; to: number }
 type Resize = Range & { decision: Decision | undefined }
@@ -28,11 +28,11 @@ type Resize = Range & { decision: Decision | undefined }
 type Working = { subjects: Subjects; hasKinds: boolean; images: readonly string[] }
 
 /** How many pods were replaced at once. Undefined if no rule limited that. */
-export type Pace = number | 'all' | undefined
+export type RolloutPace = number | 'all' | undefined
 /** What a new pod mounts in place of the old one's claims. */
 export type Claims = 'same' | 'new' | 'none'
 
-const paceClause = (pace: Exclude<Pace, undefined>) =>
+const paceClause = (pace: Exclude<RolloutPace, undefined>) =>
   pace === 'all' ? 'all at once' : paceText(pace)
 
 const rangeText = ({ from, to }: Range) => `${from === to ? 'back' : `from ${from}`} to ${pods(to)}`
@@ -47,7 +47,7 @@ const sameness: Record<Claims, string> = {
   none: 'with the same name',
 }
 
-const contrasted = (ways: readonly (readonly [Subject, string])[]) =>
+const contrasted = (ways: readonly (readonly [StatementSubject, string])[]) =>
   `The pods were replaced: ${ways.map(([{ name }, how]) => `those of ${name} ${how}`).join(', and ')}.`
 
 const constraints: Record<RuleOf<'constraint'>['plugin'], string> = {
@@ -98,7 +98,7 @@ export const workloadKinds = {
   ),
   operated: kind(
     'point',
-    ({ owner, workload }: About & { owner: Subject }) =>
+    ({ owner, workload }: About & { owner: StatementSubject }) =>
       `The operator of ${title(owner)} created ${title(workload)}.`,
   ),
   installed: kind(
@@ -152,7 +152,7 @@ export const workloadKinds = {
     `${all.workload.name} still has old pods.`,
     heldText(all),
   ]),
-  replaced: kind('point', (all: About & { count: number; pace: Pace; isRollback: boolean }) => {
+  replaced: kind('point', (all: About & { count: number; pace: RolloutPace; isRollback: boolean }) => {
     const origin = all.isRollback ? ' from an earlier template' : ''
     const how = all.pace ? `, ${paceClause(all.pace)}` : ''
     return `${all.count} pods of ${all.workload.name} were replaced${origin}${how}.`
@@ -238,7 +238,7 @@ export const workloadKinds = {
   ),
   identitiesDiffer: kind(
     'point',
-    ({ renamed, workload, claims }: About & { renamed: Subject; claims: Claims }) =>
+    ({ renamed, workload, claims }: About & { renamed: StatementSubject; claims: Claims }) =>
       contrasted([
         [renamed, 'with new names'],
         [workload, sameness[claims]],

@@ -26,18 +26,18 @@ function effectOf(entry: AdmissionEntry): string | undefined {
   return mutation && mutationText(mutation)
 }
 
-export interface Mutation {
+export interface MutationItem {
   /** Such as `webhook inject.example.com`. */
   readonly actor: string
   readonly paths: readonly string[]
 }
 
-function mutationBy(entry: AdmissionEntry): Mutation | undefined {
+function mutationBy(entry: AdmissionEntry): MutationItem | undefined {
   const paths = entry.before && entry.after ? changedPaths(entry.before, entry.after) : []
   return paths[0] ? { actor: labelOf(entry), paths } : undefined
 }
 
-export const mutationText = ({ actor, paths }: Mutation): string =>
+export const mutationText = ({ actor, paths }: MutationItem): string =>
   `${capitalize(actor)} set ${formatFields(paths)}.`
 
 /** Returns sentences for the entries, in their order. Neighbors without an effect share one. */
@@ -67,7 +67,7 @@ export function admissionItems(entries: readonly AdmissionEntry[]): readonly str
 }
 
 /** Undefined unless a policy, a webhook or a LimitRange has changed a write. */
-export function mutationOf(entries: readonly AdmissionEntry[]): Mutation | undefined {
+export function mutationOf(entries: readonly AdmissionEntry[]): MutationItem | undefined {
   return entries
     .filter(({ type, name }) => type !== 'plugin' || name === 'LimitRanger')
     .map(mutationBy)

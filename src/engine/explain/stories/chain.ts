@@ -3,7 +3,7 @@
 import type { Story } from '../../lab/explanations/story'
 import type { CauseRecord, CauseStep } from '../../sim/causes'
 
-export interface Chain {
+export interface CauseChain {
   /** The steps from the first known cause to the last step. */
   readonly steps: readonly CauseStep[]
   readonly origin: Story['origin']
@@ -18,7 +18,7 @@ function originOf(first: CauseStep): Story['origin'] {
 }
 
 /** Returns the decisive causes of `last`, followed by `last` itself. */
-export function chainTo(record: CauseRecord, last: CauseStep): Chain {
+export function chainTo(record: CauseRecord, last: CauseStep): CauseChain {
   const steps = [last]
   const causeOf = (step: CauseStep) => record.step(step.because[0] ?? 0)
   for (let step = causeOf(last); step; step = causeOf(step)) steps.push(step)

@@ -1,7 +1,7 @@
 // Describes the user's lab commands.
 
 import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands/commands'
-import { dockerPlace, type ImageTag, registryPlace } from '../../lab/commands/docker'
+import { dockerPlace, type PushedTag, registryPlace } from '../../lab/commands/docker'
 import { formatCount, formatList } from '../../lab/explanations/words'
 import type { StepAction, StepObject } from '../../sim/causes'
 import { labelOf } from './names'
@@ -100,7 +100,7 @@ export function describeCommand(step: StepAction): string {
   }
 }
 
-function describeImageTag({ image, places, source }: ImageTag): string {
+function describeImageTag({ image, places, source }: PushedTag): string {
   const [place] = places
   if (!source) return `removed the image ${image}`
   if (place === registryPlace) return `pushed the image ${image}`

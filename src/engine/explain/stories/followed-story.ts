@@ -8,7 +8,7 @@ import { writtenRevision } from './helm-steps'
 import { isHiddenFrom } from './hidden-steps'
 import { labelOf } from './names'
 import { backOffMax, timerHorizon } from './pending-timers'
-import { type Row, StepRow } from './rows'
+import { type FoldedRow, StepRow } from './rows'
 import { describeStep } from './step-clauses'
 import type { Topology } from './topology'
 import { UserWriteRow, userTopicOf } from './user-write-rows'
@@ -41,7 +41,7 @@ export class FollowedStory {
   readonly root: CauseStep
   readonly #record: CauseRecord
   readonly #topology: Topology
-  readonly #rows: Row[] = []
+  readonly #rows: FoldedRow[] = []
   /** The indexes of the rows with each actor and topic, in order. */
   readonly #rowsByTopic = new Map<string, number[]>()
   /** The steps of the story, oldest first. Like the record, it forgets all but `stepsMax`. */
@@ -181,7 +181,7 @@ export class FollowedStory {
    * Creates the row that begins with a step. Undefined for kube-proxy on a master, which the stage
    * doesn't draw: its sync joins the row that the first worker's sync begins.
    */
-  #createRow(step: CauseStep, clause: Clause): Row | undefined {
+  #createRow(step: CauseStep, clause: Clause): FoldedRow | undefined {
     const row = new StepRow(step, clause, this.#topology)
     const { masters, hasWorkers } = this.#topology
     if (step.verb !== 'syncRules' || step === this.root || !hasWorkers) return row
@@ -237,7 +237,7 @@ export class FollowedStory {
     return member && { ...member, isShown }
   }
 
-  #append(indexes: number[], rows: readonly Row[]): Member | undefined {
+  #append(indexes: number[], rows: readonly FoldedRow[]): Member | undefined {
     this.#isFull ||= this.#rows.length + rows.length > rowsMax
     if (this.#isFull) return undefined
     const row = this.#rows.push(...rows) - 1

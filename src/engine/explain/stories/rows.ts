@@ -19,7 +19,7 @@ import type { Topology } from './topology'
 const deliveryLatencies = 3
 
 /** A row that further steps can fold into. */
-export interface Row {
+export interface FoldedRow {
   /** The time of the latest step. */
   readonly lastTime: Micros
   /** See `StoryRow.moment`. */
@@ -38,7 +38,7 @@ export function momentOf(step: CauseStep, { latencyMicros }: Topology): Micros {
 }
 
 /** The row of any step but a write of the user. */
-export class StepRow implements Row {
+export class StepRow implements FoldedRow {
   readonly moment: Micros
   lastTime: Micros
   readonly #first: CauseStep

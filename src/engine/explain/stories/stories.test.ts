@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import { stepObject, type Write } from '../../client/causes'
 import type { Story } from '../../lab/explanations/story'
-import { type Cause, CauseRecord, type StepAction, unknownCause } from '../../sim/causes'
+import { type EventCause, CauseRecord, type StepAction, unknownCause } from '../../sim/causes'
 import { changesMax } from './field-changes'
 import { rowsMax } from './followed-story'
 import { Stories } from './stories'
@@ -29,8 +29,8 @@ const object = (kind: string, name: string, fields: object = {}): KubeObject => 
 function setUp(capacity?: number, machines: Topology = topology) {
   const record = new CauseRecord(() => record.lastId, capacity)
   const stories = new Stories(record, machines)
-  const add = (action: StepAction, cause: Cause) => record.within(cause, () => record.add(action))
-  const write = (actor: string, cause: Cause, after: KubeObject, before?: KubeObject) => {
+  const add = (action: StepAction, cause: EventCause) => record.within(cause, () => record.add(action))
+  const write = (actor: string, cause: EventCause, after: KubeObject, before?: KubeObject) => {
     const commit = {
       raftIndex: 9,
       leader: 'master-2',
@@ -50,10 +50,10 @@ function setUp(capacity?: number, machines: Topology = topology) {
     const verb = before ? 'update' : 'create'
     return add({ actor, verb, machine, object: stepObject(after.kind ?? '', after), detail }, cause)
   }
-  const idOf = ({ steps }: Cause) => steps[0] as number
-  const ask = (question: 'follow' | 'why' | 'explain', cause: Cause) =>
+  const idOf = ({ steps }: EventCause) => steps[0] as number
+  const ask = (question: 'follow' | 'why' | 'explain', cause: EventCause) =>
     stories.story({ question, anchor: { type: 'step', id: idOf(cause) } }) as Story
-  return { record, add, write, ask, details: (cause: Cause) => stories.details(idOf(cause)) }
+  return { record, add, write, ask, details: (cause: EventCause) => stories.details(idOf(cause)) }
 }
 
 const sentences = ({ rows }: Story) => rows.map(({ actor, text }) => `${actor} ${text}`)

@@ -9,7 +9,7 @@ import type { Micros } from '../../sim/time'
 import { processPlace } from './actors'
 import { extensionEffects } from './admission-items'
 import { countOf, displayName, labelOf } from './names'
-import { etcdOf, momentOf, type Row } from './rows'
+import { etcdOf, momentOf, type FoldedRow } from './rows'
 import type { Topology } from './topology'
 import { changedFields, formatFields } from './write-clauses'
 
@@ -32,7 +32,7 @@ function requestSortOf({ verb }: CauseStep): 'write' | 'delete' | 'evict' {
   return verb === 'delete' || verb === 'evict' ? verb : 'write'
 }
 
-export class UserWriteRow implements Row {
+export class UserWriteRow implements FoldedRow {
   readonly moment: Micros
   lastTime: Micros
   readonly #phase: 'accepted' | 'stored'

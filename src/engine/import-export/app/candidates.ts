@@ -19,7 +19,7 @@ import {
   samplesOf,
 } from './paths'
 
-export interface Candidate {
+export interface AppCandidate {
   readonly kind: 'manifests' | 'kustomization' | 'chart'
   /** A directory, or one manifest that is an alternative to its neighbors. */
   readonly path: string
@@ -59,15 +59,15 @@ export function findCandidates(
   root: string,
   allPaths: readonly string[],
   classes: Classes,
-): readonly Candidate[] {
+): readonly AppCandidate[] {
   const paths = allPaths.filter((path) => !isIgnored(path, root)).sort()
   const isOwn = (path: string) => isBelow(path, root) && !isVendored(path, root)
-  const charts = chartDirectories(paths).map((path): Candidate => {
+  const charts = chartDirectories(paths).map((path): AppCandidate => {
     return { kind: 'chart', path, files: chartFiles(path, paths, classes) }
   })
   const { kustomizations, used } = findKustomizations(paths, classes)
   const loose = paths.filter((path) => classes.get(path)?.kind === 'manifest' && !used.has(path))
-  const rank = ({ kind, path, files }: Candidate) => {
+  const rank = ({ kind, path, files }: AppCandidate) => {
     const inner = path.slice(root.length)
     const runsPods = kind === 'chart' || workloadsIn(files, classes).length > 0
     const isSample = /\/(tests?|testdata|e2e|examples?|samples?|docs?)(\/|$)/.test(inner)
@@ -133,7 +133,7 @@ function findKustomizations(paths: readonly string[], classes: Classes) {
       ({ directory, own }) =>
         !all.some((other) => other.parts.has(own) && isBelow(directory, other.directory)),
     )
-    .map(({ directory, files }): Candidate => ({ kind: 'kustomization', path: directory, files }))
+    .map(({ directory, files }): AppCandidate => ({ kind: 'kustomization', path: directory, files }))
   return { kustomizations, used: new Set(all.flatMap(({ files }) => files)) }
 }
 
@@ -150,7 +150,7 @@ function workloadsIn(files: readonly string[], classes: Classes): readonly strin
  * `dev` and `prod` do. The subdirectories of a repository's root may be unrelated, so each of them is
  * a candidate too.
  */
-function manifestSets(files: readonly string[], classes: Classes, root: string): Candidate[] {
+function manifestSets(files: readonly string[], classes: Classes, root: string): AppCandidate[] {
   if (files.length === 0) return []
   const path = commonDirectory(files)
   const kind = 'manifests'
@@ -163,7 +163,7 @@ function manifestSets(files: readonly string[], classes: Classes, root: string):
   const isRepository = path === root && !/k8s|kube|manifest|deploy/i.test(baseName(root))
   const hasCopies = overlap([own, ...groups])
   const hasParts = isRepository || hasCopies
-  const sets: Candidate[] = overlap(groups) ? [] : [{ kind, path, files }]
+  const sets: AppCandidate[] = overlap(groups) ? [] : [{ kind, path, files }]
   if (own.length > 0 && hasCopies) sets.push({ kind, path, files: own, isShallow: true })
   // Complete variants of an app, such as `minikube.yaml` and `eks.yaml`.
   const rivals = hasParts ? own : files
@@ -171,7 +171,7 @@ function manifestSets(files: readonly string[], classes: Classes, root: string):
     ? rivals.filter((file) => workloadsIn([file], classes).length > 1)
     : []
   return [
-    ...variants.map((file): Candidate => ({ kind, path: file, files: [file] })),
+    ...variants.map((file): AppCandidate => ({ kind, path: file, files: [file] })),
     ...sets,
     ...(hasParts ? groups.flatMap((group) => manifestSets(group, classes, root)) : []),
   ]

@@ -1,7 +1,7 @@
 // Turns the chosen candidate into a directory for the user's simulated computer.
 import { type AppTarget, appFileName, type DirectoryFile } from '../../lab/inspections/charts'
 import { bytesOf, fromByteArray } from '../../std/bytes'
-import type { Candidate } from './candidates'
+import type { AppCandidate } from './candidates'
 import { manifestText } from './classify'
 import { baseName, isKustomization, isYamlOrJson } from './paths'
 
@@ -14,7 +14,7 @@ export interface HomeDirectory {
 /** A chart becomes a directory with the chart's name. Other files keep their paths below `root`. */
 export function homeDirectoryOf(
   root: string,
-  { kind, path, files }: Candidate,
+  { kind, path, files }: AppCandidate,
   contents: ReadonlyMap<string, Uint8Array>,
 ): HomeDirectory {
   const top = kind === 'chart' ? path : root

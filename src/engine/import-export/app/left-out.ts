@@ -1,11 +1,11 @@
 // Explains why files aren't part of the app that was opened, for the page and for the command.
-import type { Candidate } from './candidates'
+import type { AppCandidate } from './candidates'
 import type { FileClass } from './classify'
 import { composeAdvice } from './compose'
 import { checkStoredSizes, OpenError } from './limits'
 import { baseName, isBelow, isIgnored, isVendored, isYamlOrJson, parentOf } from './paths'
 
-export interface Listing {
+export interface FileListing {
   /** The directory that the user opened. */
   readonly root: string
   readonly sizes: ReadonlyMap<string, number>
@@ -24,7 +24,7 @@ export interface LeftOutFile {
 const linkReason = "is a link, which isn't followed. Replace it with a copy"
 
 /** Throws an `OpenError` unless all of the candidate's files can be copied. */
-export function checkChosen({ root, sizes, classes }: Listing, { files }: Candidate): void {
+export function checkChosen({ root, sizes, classes }: FileListing, { files }: AppCandidate): void {
   const link = files.find((path) => classes.get(path)?.kind === 'link')
   if (link) throw new OpenError(`Its ${shownPath(link, root)} ${linkReason}.`)
   checkStoredSizes(files, (path) => sizes.get(path)!)
@@ -36,7 +36,7 @@ export const describeMissed = (files: readonly LeftOutFile[]): readonly string[]
     isMissed ? `${path} was left out, because it ${reason}.` : [],
   )
 
-export function describeMissingApp(listing: Listing): string {
+export function describeMissingApp(listing: FileListing): string {
   const { root, classes } = listing
   const [first] = leftOutFiles(listing, { kind: 'manifests', path: root, files: [] }, [])
   if (first?.isMissed) return `${first.path} ${first.reason}.`
@@ -47,9 +47,9 @@ export function describeMissingApp(listing: Listing): string {
 
 /** Lists the missed files first, and then the other YAML and JSON files. */
 export function leftOutFiles(
-  listing: Listing,
-  chosen: Candidate,
-  candidates: readonly Candidate[],
+  listing: FileListing,
+  chosen: AppCandidate,
+  candidates: readonly AppCandidate[],
 ): readonly LeftOutFile[] {
   const { root, sizes, classes } = listing
   const used = new Set(chosen.files)

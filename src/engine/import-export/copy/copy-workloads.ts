@@ -10,13 +10,13 @@ import { sortedJson } from '../../std/go-text'
 import { templateHash } from '../../std/hash'
 import { omitUndefined } from '../../std/plain-object'
 import { replicasOf } from './compare-replicas'
-import type { Controller } from './controller'
+import type { PodController } from './controller'
 import { cleanManifest } from './fit-object'
 import { faultNotes, faultOf, type PodFault, unreadyGate } from './health'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
 import { allContainersOf, fitPodSpec, withFilesystem } from './pod-spec'
-import { isPod, templateOf, type Workload } from './workloads'
+import { isPod, templateOf, type SourceWorkload } from './workloads'
 
 const revisionLabel = 'controller-revision-hash'
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
@@ -40,7 +40,7 @@ export interface CopiedWorkload {
 
 type Faults = ReadonlyMap<Pod, PodFault | undefined>
 
-export function copyWorkload(workload: Workload, context: WorkloadContext): CopiedWorkload {
+export function copyWorkload(workload: SourceWorkload, context: WorkloadContext): CopiedWorkload {
   const { root, replicaSets, pods } = workload
   const { notes, down, pulledImages } = context
   const report = (text: string) => notes.guess(text, root)
@@ -78,9 +78,9 @@ export function copyWorkload(workload: Workload, context: WorkloadContext): Copi
   }
 }
 
-const podSpecOf = (controller: Controller): PodSpec => templateOf(controller).spec as PodSpec
+const podSpecOf = (controller: PodController): PodSpec => templateOf(controller).spec as PodSpec
 
-function hasInjectedContainers({ root, replicaSets, pods }: Workload): boolean {
+function hasInjectedContainers({ root, replicaSets, pods }: SourceWorkload): boolean {
   if (isPod(root)) return false
   const declared = [root, ...replicaSets].map(podSpecOf).flatMap(allContainersOf)
   const names = new Set(declared.map(({ name }) => name))
@@ -88,7 +88,7 @@ function hasInjectedContainers({ root, replicaSets, pods }: Workload): boolean {
 }
 
 /** A key that is the same for a Deployment and its current ReplicaSet. */
-function templateKeyOf(controller: Controller): string {
+function templateKeyOf(controller: PodController): string {
   const { metadata, spec } = templateOf(controller)
   const labels = { ...metadata?.labels, 'pod-template-hash': '' }
   return sortedJson({ labels, annotations: metadata?.annotations ?? {}, spec })
@@ -100,12 +100,12 @@ const withGate = (spec: PodSpec): PodSpec => ({
 })
 
 /** Whether a quota or a Pod Security level, which the copy has too, refuses a controller's pods. */
-const isRefusedByPolicy = (controller: Controller): boolean =>
+const isRefusedByPolicy = (controller: PodController): boolean =>
   /quota|PodSecurity/.test(findCondition(controller as ReplicaSet, 'ReplicaFailure')?.message ?? '')
 
 /** Returns the keys of the templates whose every pod is unready, as a replacement would be too. */
 function unreadyTemplates(
-  { root, replicaSets, pods }: Workload,
+  { root, replicaSets, pods }: SourceWorkload,
   faults: Faults,
   report: (text: string) => void,
 ): ReadonlySet<string> {
@@ -142,8 +142,8 @@ function exitsOf(faults: Faults): readonly StandInExit[] {
   return [...exits.values()]
 }
 
-function controllerManifest(controller: Controller, template: PodTemplateSpec): KubeObject {
-  const manifest = cleanManifest(controller) as Controller
+function controllerManifest(controller: PodController, template: PodTemplateSpec): KubeObject {
+  const manifest = cleanManifest(controller) as PodController
   const claims = (manifest as StatefulSet).spec.volumeClaimTemplates?.map(withFilesystem)
   const revision = controller.metadata.annotations?.[revisionAnnotation]
   const annotations = { ...manifest.metadata.annotations, [revisionAnnotation]: revision ?? '' }
@@ -151,7 +151,7 @@ function controllerManifest(controller: Controller, template: PodTemplateSpec): 
     ...manifest,
     metadata: revision ? { ...manifest.metadata, annotations } : manifest.metadata,
     spec: { ...manifest.spec, template, ...(claims && { volumeClaimTemplates: claims }) },
-  } as Controller
+  } as PodController
 }
 
 function podManifest(pod: Pod, context: WorkloadContext, report: (text: string) => void): Pod {
@@ -173,7 +173,7 @@ export const rescheduledNote =
  * Gives an up-to-date pod of a StatefulSet or DaemonSet the revision that the simulator computes
  * for the template. The real hash differs, and would start a rolling update.
  */
-function withRevision(pod: Pod, real: Controller | Pod, copy: KubeObject | undefined): Pod {
+function withRevision(pod: Pod, real: PodController | Pod, copy: KubeObject | undefined): Pod {
   if (real.kind !== 'StatefulSet' && real.kind !== 'DaemonSet') return pod
   const { labels = {} } = pod.metadata
   const [actual, latest] =
@@ -181,7 +181,7 @@ function withRevision(pod: Pod, real: Controller | Pod, copy: KubeObject | undef
       ? [labels[revisionLabel], (real as StatefulSet).status?.updateRevision]
       : [labels['pod-template-generation'], templateGenerationOf(real as DaemonSet)]
   if (actual && latest && actual !== latest) return pod
-  const hash = templateHash(podTemplateDefaults(templateOf(copy as Controller)))
+  const hash = templateHash(podTemplateDefaults(templateOf(copy as PodController)))
   const revision = real.kind === 'StatefulSet' ? `${real.metadata.name}-${hash}` : hash
   return { ...pod, metadata: { ...pod.metadata, labels: { ...labels, [revisionLabel]: revision } } }
 }

@@ -11,7 +11,7 @@ import { type Amounts, amountsOf, podAmounts, sumOf } from '../../api/workloads/
 import { defaultSpec, workersMax } from '../../lab/spec/spec'
 import { groupBy } from '../../std/group-by'
 import { defaultResources } from './nodes'
-import { isPod, templateOf, type Workload } from './workloads'
+import { isPod, templateOf, type SourceWorkload } from './workloads'
 
 export const zoneLabel = 'topology.kubernetes.io/zone'
 export const hostnameLabel = 'kubernetes.io/hostname'
@@ -32,7 +32,7 @@ export function nodesOfPods(pods: readonly Pod[]): readonly Node[] {
 }
 
 /** Returns identical Nodes, enough for workloads whose pods the source lacks too. */
-export function nodesOfWorkloads(workloads: readonly Workload[]): readonly Node[] {
+export function nodesOfWorkloads(workloads: readonly SourceWorkload[]): readonly Node[] {
   const demands = workloads.map(({ root }) => {
     if (isPod(root)) return { spec: root.spec, replicas: 1, nodes: 1 }
     const spec = templateOf(root).spec as PodSpec

@@ -7,8 +7,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { controllerOf } from '../../api/object'
 import { omitUndefined } from '../../std/plain-object'
 import { portableManifest } from '../manifests/portable-manifest'
-import type { Controller } from './controller'
-import type { Snapshot } from './snapshot'
+import type { PodController } from './controller'
+import type { CopiedSnapshot } from './snapshot'
 
 const hashLabel = 'pod-template-hash'
 /** Matches the labels that differ among the pods of one controller. */
@@ -16,7 +16,7 @@ const instanceLabel =
   /^(controller-revision-hash|pod-template-generation|(statefulset|apps|topology)\.kubernetes\.io\/.*)$/
 
 /** Returns the controller of pods that all name the same one, with their status. */
-export function standInController(snapshot: Snapshot, pods: readonly Pod[]): Controller {
+export function standInController(snapshot: CopiedSnapshot, pods: readonly Pod[]): PodController {
   const [pod] = pods as [Pod]
   const { apiVersion, kind, name } = controllerOf(pod) as OwnerReference
   const { namespace } = pod.metadata
@@ -32,11 +32,11 @@ export function standInController(snapshot: Snapshot, pods: readonly Pod[]): Con
     kind === 'DaemonSet'
       ? { desiredNumberScheduled: pods.length, numberReady: ready }
       : { replicas: pods.length, readyReplicas: ready }
-  return { apiVersion, kind, metadata, spec, status } as unknown as Controller
+  return { apiVersion, kind, metadata, spec, status } as unknown as PodController
 }
 
 /** The Deployment that a pod's ReplicaSet is named after. Undefined if the source lacks it. */
-function deploymentOf(snapshot: Snapshot, pod: Pod, replicaSet: string): Deployment | undefined {
+function deploymentOf(snapshot: CopiedSnapshot, pod: Pod, replicaSet: string): Deployment | undefined {
   const suffix = `-${pod.metadata.labels?.[hashLabel]}`
   if (!replicaSet.endsWith(suffix)) return undefined
   const name = replicaSet.slice(0, -suffix.length)

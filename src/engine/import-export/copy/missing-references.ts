@@ -7,10 +7,10 @@ import { type ConfigReference, configReferences } from './config-references'
 import { guessedClaimSpec } from './missing-controllers'
 import type { Notes } from './notes'
 import { dummyData } from './secrets'
-import type { Snapshot } from './snapshot'
+import type { CopiedSnapshot } from './snapshot'
 
 /** A pod or a pod template in a namespace. */
-export interface PodUse {
+export interface PodReferrer {
   readonly namespace: string
   readonly spec: PodSpec
   /** Whether such a pod has started, so that the objects that it needs must exist. */
@@ -22,7 +22,7 @@ export interface PodUse {
 }
 
 /** The objects without which admission refuses a pod, as far as its spec describes them. */
-function* admissionReferences({ namespace, spec }: PodUse): Generator<KubeObject> {
+function* admissionReferences({ namespace, spec }: PodReferrer): Generator<KubeObject> {
   const { serviceAccountName: account, priorityClassName, runtimeClassName } = spec
   if (account && account !== 'default') {
     yield { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: account, namespace } }
@@ -40,7 +40,7 @@ function* admissionReferences({ namespace, spec }: PodUse): Generator<KubeObject
 }
 
 /** A ConfigMap or Secret with a dummy value for each key that a pod names. */
-function configObjects(uses: readonly PodUse[]): readonly KubeObject[] {
+function configObjects(uses: readonly PodReferrer[]): readonly KubeObject[] {
   const merged = new Map<string, ConfigReference & { readonly namespace: string }>()
   for (const { namespace, spec } of uses) {
     for (const { kind, name, keys } of configReferences(spec)) {
@@ -57,8 +57,8 @@ function configObjects(uses: readonly PodUse[]): readonly KubeObject[] {
 }
 
 /** A bound claim for each that a pod names. One that is used on several Nodes is shared. */
-function claims(uses: readonly PodUse[]): readonly KubeObject[] {
-  const users = new Map<string, PodUse[]>()
+function claims(uses: readonly PodReferrer[]): readonly KubeObject[] {
+  const users = new Map<string, PodReferrer[]>()
   for (const use of uses) {
     for (const { persistentVolumeClaim: claim } of use.spec.volumes ?? []) {
       const key = `${use.namespace}/${claim?.claimName}`
@@ -79,7 +79,7 @@ function claims(uses: readonly PodUse[]): readonly KubeObject[] {
 }
 
 /** A StorageClass for each that new claims will name. */
-function storageClasses(uses: readonly PodUse[]): readonly KubeObject[] {
+function storageClasses(uses: readonly PodReferrer[]): readonly KubeObject[] {
   const templates = uses.flatMap(({ spec, claimTemplates = [] }) => [
     ...claimTemplates,
     ...(spec.volumes ?? []).flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate ?? []),
@@ -98,8 +98,8 @@ function storageClasses(uses: readonly PodUse[]): readonly KubeObject[] {
  * the value of its PriorityClass.
  */
 export function missingReferences(
-  uses: readonly PodUse[],
-  snapshot: Snapshot,
+  uses: readonly PodReferrer[],
+  snapshot: CopiedSnapshot,
   notes: Notes,
 ): readonly KubeObject[] {
   const started = uses.filter(({ hasStarted }) => hasStarted)

@@ -18,19 +18,19 @@ import type { ClusterSpec } from '../../lab/spec/spec'
 import { storageDriverOf } from '../../lab/spec/storage-driver'
 import { groupKindOf } from '../manifests/group-kind'
 import { replicasOf } from './compare-replicas'
-import type { Controller } from './controller'
+import type { PodController } from './controller'
 import { copySpec } from './copy-spec'
 import { type CopiedWorkload, copyWorkload, rescheduledNote } from './copy-workloads'
 import { fitObject } from './fit-object'
 import { nodesOfPods, nodesOfWorkloads } from './guessed-nodes'
 import { hasStarted, pulledImages } from './health'
-import { missingReferences, type PodUse } from './missing-references'
+import { missingReferences, type PodReferrer } from './missing-references'
 import { type CopiedNodes, copyNodes } from './nodes'
 import { Notes } from './notes'
 import type { CopyOptions, CopyPlan, CopyReport, CopyStep } from './plan'
 import { reservationNote, reserveRoom } from './reservations'
 import { selectObjects } from './selection'
-import { Snapshot } from './snapshot'
+import { CopiedSnapshot } from './snapshot'
 import { copyNamespaces } from './sources'
 import { type PodShape, standInCommands, standInNote } from './stand-in-commands'
 import { orderSteps } from './steps'
@@ -42,7 +42,7 @@ import {
   isPod,
   overlappingWorkloads,
   templateOf,
-  type Workload,
+  type SourceWorkload,
 } from './workloads'
 
 /** The largest value of a cloud quota. The real account's quotas are unknown. */
@@ -50,11 +50,11 @@ const quotaMax = 1_000_000
 
 /** The part of a real cluster that is copied. */
 interface Selection {
-  readonly snapshot: Snapshot
+  readonly snapshot: CopiedSnapshot
   readonly notes: Notes
   readonly nodes: CopiedNodes
   readonly pods: readonly Pod[]
-  readonly workloads: readonly Workload[]
+  readonly workloads: readonly SourceWorkload[]
   /** All objects but Nodes, workloads and PersistentVolumes, with stand-ins for missing ones. */
   readonly others: readonly KubeObject[]
 }
@@ -65,7 +65,7 @@ interface Selection {
  */
 export function planCopy(objects: readonly KubeObject[], options: CopyOptions = {}): CopyPlan {
   const notes = new Notes()
-  const snapshot = new Snapshot(objects, notes)
+  const snapshot = new CopiedSnapshot(objects, notes)
   const namespaces = chooseNamespaces(snapshot, options, notes)
   const selection = select(snapshot, namespaces, notes)
   const { nodes, workloads, others } = selection
@@ -88,7 +88,7 @@ export function planCopy(objects: readonly KubeObject[], options: CopyOptions = 
   }
 }
 
-function chooseNamespaces(snapshot: Snapshot, options: CopyOptions, notes: Notes): Set<string> {
+function chooseNamespaces(snapshot: CopiedSnapshot, options: CopyOptions, notes: Notes): Set<string> {
   const found = copyNamespaces(snapshot.all)
   const chosen = new Set(options.namespaces ?? found.flatMap((n) => (n.isSystem ? [] : n.name)))
   for (const { name, count } of found) {
@@ -101,14 +101,14 @@ function chooseNamespaces(snapshot: Snapshot, options: CopyOptions, notes: Notes
   return chosen
 }
 
-function select(snapshot: Snapshot, namespaces: ReadonlySet<string>, notes: Notes): Selection {
+function select(snapshot: CopiedSnapshot, namespaces: ReadonlySet<string>, notes: Notes): Selection {
   const real = copyNodes(snapshot.list<Node>('Node'), notes)
   const selected = selectObjects({ snapshot, namespaces, down: real.down, notes })
   const pods = selected.filter(isPod)
   const isController = (object: KubeObject) => controllerKinds.includes(groupKindOf(object))
   if (pods.length > 0) notes.guess('Pods keep their names and Nodes. All IP addresses are new.')
   const rebuilt = addMissingControllers(snapshot, pods, notes)
-  const controllers = [...selected.filter(isController), ...rebuilt] as Controller[]
+  const controllers = [...selected.filter(isController), ...rebuilt] as PodController[]
   const workloads = groupWorkloads(snapshot, controllers, pods)
   if (workloads.length > 0) notes.guess(standInNote)
   const rest = selected.filter((object) => !isPod(object) && !isController(object))
@@ -126,7 +126,7 @@ function select(snapshot: Snapshot, namespaces: ReadonlySet<string>, notes: Note
   return { snapshot, notes, nodes, pods, workloads, others }
 }
 
-function guessNodes(snapshot: Snapshot, workloads: readonly Workload[], notes: Notes): CopiedNodes {
+function guessNodes(snapshot: CopiedSnapshot, workloads: readonly SourceWorkload[], notes: Notes): CopiedNodes {
   const named = nodesOfPods(snapshot.list<Pod>('Pod').filter((pod) => !isPodTerminal(pod)))
   const { listed } = copyNodes(named, notes)
   const guessed = listed.length > 0 ? 'sizes, zones and labels' : 'number, sizes, zones and labels'
@@ -148,7 +148,7 @@ function jobShapes(objects: readonly KubeObject[]): readonly PodShape[] {
 }
 
 /** The pods, and the templates of the workloads whose pods the source lacks. */
-function podUses(workloads: readonly Workload[], others: readonly KubeObject[]): PodUse[] {
+function podUses(workloads: readonly SourceWorkload[], others: readonly KubeObject[]): PodReferrer[] {
   const claimTemplatesOf = (root: KubeObject) => (root as StatefulSet).spec.volumeClaimTemplates
   const ofPods = workloads.flatMap(({ root, pods }) =>
     pods.map((pod) => {
@@ -216,7 +216,7 @@ function standInsOf(
   for (const { controllers, pods, exits: own } of copies) {
     const { namespace = '' } = (controllers[0] ?? (pods[0] as Pod)).metadata
     exits.set(namespace, [...(exits.get(namespace) ?? []), ...own])
-    for (const { metadata, spec } of (controllers as Controller[]).map(templateOf)) {
+    for (const { metadata, spec } of (controllers as PodController[]).map(templateOf)) {
       shapes.push({ namespace, labels: metadata?.labels, spec: spec as PodSpec })
     }
     for (const { metadata, spec } of pods) {

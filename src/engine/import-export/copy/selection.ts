@@ -7,7 +7,7 @@ import { isPodTerminal } from '../../api/workloads/pod-phase'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
-import { definitionKind, gatewayGroup, type Snapshot } from './snapshot'
+import { definitionKind, gatewayGroup, type CopiedSnapshot } from './snapshot'
 import { isKubeNamespace } from './sources'
 import { controllerIn, controllerKinds } from './workloads'
 
@@ -24,7 +24,7 @@ const ownDefinition =
   /^(backendtlspolicies|gatewayclasses|gateways|grpcroutes|httproutes|referencegrants)\.gateway\.networking\.k8s\.io$/
 
 export interface SelectionContext {
-  readonly snapshot: Snapshot
+  readonly snapshot: CopiedSnapshot
   readonly namespaces: ReadonlySet<string>
   /** The machines whose Nodes aren't Ready. */
   readonly down: ReadonlySet<string>
@@ -62,7 +62,7 @@ function isNeeded(object: KubeObject, namespaces: ReadonlySet<string>): boolean 
 }
 
 /** Whether the simulator creates this object, or its own counterpart, by itself. */
-function isGenerated(object: KubeObject, snapshot: Snapshot): boolean {
+function isGenerated(object: KubeObject, snapshot: CopiedSnapshot): boolean {
   const { name, namespace, labels = {}, annotations = {} } = object.metadata
   switch (groupKindOf(object)) {
     case 'Pod':
@@ -117,7 +117,7 @@ function reasonToLeaveOut(object: KubeObject, context: SelectionContext): string
   return undefined
 }
 
-function isOwnAddOn(object: KubeObject, snapshot: Snapshot): boolean {
+function isOwnAddOn(object: KubeObject, snapshot: CopiedSnapshot): boolean {
   const owner = controllerOf(object)?.name.replace(/-[a-z0-9]{8,10}$/, '')
   const parent = object.kind === 'Pod' ? controllerIn(snapshot, object) : undefined
   const names = [object.metadata.name, owner, parent && controllerOf(parent)?.name]

@@ -55,7 +55,7 @@ const idOf = (kind: string, name: string, namespace = ''): string => `${kind} ${
  * The objects of a real cluster, decoded as the simulator's API server would, and without Secret
  * values. Objects that can't be copied are reported instead.
  */
-export class Snapshot {
+export class CopiedSnapshot {
   readonly #notes: Notes
   readonly #resources = new Map(copiedResources.map((ref) => [kindOfRef(ref), ref]))
   readonly #objects = new Map<string, KubeObject>()

@@ -9,7 +9,7 @@ import { without } from '../manifests/fields'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import type { CopyStep } from './plan'
 import { allContainersOf } from './pod-spec'
-import { definitionKind, type Snapshot } from './snapshot'
+import { definitionKind, type CopiedSnapshot } from './snapshot'
 import { controllerKinds, isPod } from './workloads'
 
 export interface CopyContents {
@@ -60,7 +60,7 @@ function stageOf(object: KubeObject): Stage {
  * LimitRanges and Pod Security levels follow the pods, which may be older than they are, and
  * precede the controllers, whose missing replicas they may be refusing.
  */
-export function orderSteps(contents: CopyContents, snapshot: Snapshot): readonly CopyStep[] {
+export function orderSteps(contents: CopyContents, snapshot: CopiedSnapshot): readonly CopyStep[] {
   const { setup, objects, lateControllers } = contents
   const inStage = (stage: Stage) => objects.filter((object) => stageOf(object) === stage)
   const create = (list: readonly KubeObject[]) => createSteps(list, snapshot)
@@ -97,7 +97,7 @@ export function orderSteps(contents: CopyContents, snapshot: Snapshot): readonly
 }
 
 /** One step for each kind, because a kind may depend on earlier ones. */
-function createSteps(objects: readonly KubeObject[], snapshot: Snapshot): readonly CopyStep[] {
+function createSteps(objects: readonly KubeObject[], snapshot: CopiedSnapshot): readonly CopyStep[] {
   const byKind = new Map<string, KubeObject[]>()
   for (const object of inApplyOrder(objects)) {
     const sameKind = byKind.get(groupKindOf(object)) ?? []
@@ -122,7 +122,7 @@ function unpaused(object: KubeObject): KubeObject {
   return isPaused(object) ? running : object
 }
 
-function pause(controllers: readonly KubeObject[], snapshot: Snapshot): CopyStep {
+function pause(controllers: readonly KubeObject[], snapshot: CopiedSnapshot): CopyStep {
   const requests = controllers
     .filter(isPaused)
     .map((object) => mergePatch(snapshot.collectionOf(object), object, { spec: { paused: true } }))
@@ -149,7 +149,7 @@ function enforceLevel(namespace: KubeObject): ApiRequest | readonly [] {
   return level ? mergePatch('/api/v1/namespaces', namespace, patch) : []
 }
 
-function powerOffSteps({ down, terminating }: CopyContents, snapshot: Snapshot): CopyStep[] {
+function powerOffSteps({ down, terminating }: CopyContents, snapshot: CopiedSnapshot): CopyStep[] {
   if (down.size === 0) return []
   const commands = [...down].map((machine): LabCommand => ({ type: 'powerOff', machine }))
   const requests = terminating.map((pod): ApiRequest => {

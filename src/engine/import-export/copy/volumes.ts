@@ -15,10 +15,10 @@ import { hostnameLabel, zoneLabel } from './guessed-nodes'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
 import { withFilesystem } from './pod-spec'
-import type { Snapshot } from './snapshot'
+import type { CopiedSnapshot } from './snapshot'
 
 export interface VolumeContext {
-  readonly snapshot: Snapshot
+  readonly snapshot: CopiedSnapshot
   readonly spec: ClusterSpec
   readonly pods: readonly Pod[]
   readonly notes: Notes

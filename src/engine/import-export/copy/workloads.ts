@@ -5,14 +5,14 @@ import type { LabelSelector } from '../../api/generated/meta-v1'
 import { type Labels, matchesLabels, selectorRequirements } from '../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { groupKindOf } from '../manifests/group-kind'
-import type { Controller } from './controller'
+import type { PodController } from './controller'
 import { standInController } from './missing-controllers'
 import type { Notes } from './notes'
-import type { Snapshot } from './snapshot'
+import type { CopiedSnapshot } from './snapshot'
 
-export interface Workload {
+export interface SourceWorkload {
   /** The controller that no copied object controls, or a pod without a copied controller. */
-  readonly root: Controller | Pod
+  readonly root: PodController | Pod
   /** The ReplicaSets of a Deployment. Empty for other kinds. */
   readonly replicaSets: ReplicaSet[]
   readonly pods: Pod[]
@@ -28,23 +28,23 @@ export const controllerKinds: readonly string[] = ['Deployment.apps', ...podCont
 
 export const isPod = (object: KubeObject): object is Pod => groupKindOf(object) === 'Pod'
 
-export const templateOf = ({ spec }: Controller): PodTemplateSpec =>
+export const templateOf = ({ spec }: PodController): PodTemplateSpec =>
   spec.template as PodTemplateSpec
 
 /** The object that controls another. Undefined if there is none, or the source lacks it. */
-export function controllerIn(snapshot: Snapshot, object: KubeObject): Controller | undefined {
+export function controllerIn(snapshot: CopiedSnapshot, object: KubeObject): PodController | undefined {
   const owner = controllerOf(object)
   const kind = owner ? groupKindOf(owner) : ''
   if (!owner || !controllerKinds.includes(kind)) return undefined
-  return snapshot.find<Controller>(kind, owner.name, object.metadata.namespace)
+  return snapshot.find<PodController>(kind, owner.name, object.metadata.namespace)
 }
 
 /** Adds a controller to the snapshot for the pods whose own is missing, and returns those. */
 export function addMissingControllers(
-  snapshot: Snapshot,
+  snapshot: CopiedSnapshot,
   pods: readonly Pod[],
   notes: Notes,
-): readonly Controller[] {
+): readonly PodController[] {
   const orphans = new Map<string, Pod[]>()
   for (const pod of pods) {
     const owner = controllerOf(pod)
@@ -64,12 +64,12 @@ export function addMissingControllers(
 
 /** Returns a workload for each top-level controller, and for each pod that has none. */
 export function groupWorkloads(
-  snapshot: Snapshot,
-  controllers: readonly Controller[],
+  snapshot: CopiedSnapshot,
+  controllers: readonly PodController[],
   pods: readonly Pod[],
-): readonly Workload[] {
-  const workloads = new Map<KubeObject, Workload>()
-  const workloadOf = (object: Controller | Pod): Workload => {
+): readonly SourceWorkload[] {
+  const workloads = new Map<KubeObject, SourceWorkload>()
+  const workloadOf = (object: PodController | Pod): SourceWorkload => {
     const parent = isPod(object) || object.kind === 'ReplicaSet' ? parentOf(object) : undefined
     if (parent) return workloadOf(parent)
     const workload = workloads.get(object) ?? { root: object, replicaSets: [], pods: [] }
@@ -77,7 +77,7 @@ export function groupWorkloads(
     return workload
   }
   const included = new Set(controllers)
-  const parentOf = (object: KubeObject): Controller | undefined => {
+  const parentOf = (object: KubeObject): PodController | undefined => {
     const parent = controllerIn(snapshot, object)
     const isPossible = isPod(object) !== (parent?.kind === 'Deployment')
     return parent && isPossible && included.has(parent) ? parent : undefined
@@ -90,7 +90,7 @@ export function groupWorkloads(
   return [...workloads.values()]
 }
 
-function selectorOf({ kind, spec }: Controller): LabelSelector | undefined {
+function selectorOf({ kind, spec }: PodController): LabelSelector | undefined {
   if (kind !== 'ReplicationController') return spec.selector
   return { matchLabels: (spec.selector ?? spec.template?.metadata?.labels) as Labels }
 }
@@ -99,14 +99,14 @@ function selectorOf({ kind, spec }: Controller): LabelSelector | undefined {
  * Returns the workloads whose selector also matches the pods or ReplicaSets of another. In the copy
  * those have no owner at first, so the wrong controller could adopt them.
  */
-export function overlappingWorkloads(workloads: readonly Workload[]): ReadonlySet<Workload> {
-  const byNamespace = new Map<string | undefined, Workload[]>()
+export function overlappingWorkloads(workloads: readonly SourceWorkload[]): ReadonlySet<SourceWorkload> {
+  const byNamespace = new Map<string | undefined, SourceWorkload[]>()
   for (const workload of workloads) {
     const neighbors = byNamespace.get(workload.root.metadata.namespace) ?? []
     neighbors.push(workload)
     byNamespace.set(workload.root.metadata.namespace, neighbors)
   }
-  const overlaps = (workload: Workload): boolean => {
+  const overlaps = (workload: SourceWorkload): boolean => {
     const { root } = workload
     // A StatefulSet adopts only the pods that are named after it.
     if (isPod(root) || root.kind === 'StatefulSet') return false
@@ -122,8 +122,8 @@ export function overlappingWorkloads(workloads: readonly Workload[]): ReadonlySe
 
 /** The objects of a workload that a controller of this kind could adopt. */
 function adoptableBy(
-  { kind }: Controller,
-  { root, replicaSets, pods }: Workload,
+  { kind }: PodController,
+  { root, replicaSets, pods }: SourceWorkload,
 ): readonly KubeObject[] {
   if (kind !== 'Deployment') return isPod(root) ? [] : pods
   return root.kind === 'ReplicaSet' ? [root] : replicaSets

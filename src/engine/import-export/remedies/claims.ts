@@ -24,7 +24,7 @@ import { isPlainObject } from '../../std/plain-object'
 import { isMisspelledObject } from './missing-objects'
 import { ssh } from './mounts'
 import {
-  type App,
+  type IndexedApp,
   createLine,
   kubectl,
   listNames,
@@ -38,7 +38,7 @@ type Claim = PersistentVolumeClaim
 
 const onFileServer = "A directory on the site's NFS server can take its place."
 
-export function claimObstacles(app: App): readonly Obstacle[] {
+export function claimObstacles(app: IndexedApp): readonly Obstacle[] {
   const claims = app.own<Claim>('PersistentVolumeClaim')
   const pending = claims.filter(
     (claim) => claim.status?.phase === 'Pending' && !hasVolume(app, claim),
@@ -61,7 +61,7 @@ export function claimObstacles(app: App): readonly Obstacle[] {
 }
 
 /** Whether an existing volume is meant for a claim, so that the binder has only to bind it. */
-function hasVolume(app: App, claim: Claim): boolean {
+function hasVolume(app: IndexedApp, claim: Claim): boolean {
   return app.all<PersistentVolume>('PersistentVolume').some((volume) => {
     const { claimRef, accessModes = [] } = volume.spec
     if (claim.spec.volumeName) return volume.metadata.name === claim.spec.volumeName
@@ -81,7 +81,7 @@ function hasVolume(app: App, claim: Claim): boolean {
 const sharedModeOf = ({ spec }: Claim) => spec.accessModes?.find((mode) => mode.endsWith('Many'))
 
 /** The provisioner that the cluster was created with. Undefined for none. */
-const ownProvisioner = ({ state: { spec } }: App): string | undefined =>
+const ownProvisioner = ({ state: { spec } }: IndexedApp): string | undefined =>
   spec.storage ? storageDriverOf(spec).name : spec.localStorage?.provisioner
 
 /** Whether a provisioner could create a volume for a claim. minikube's accepts any access mode. */
@@ -90,7 +90,7 @@ function canProvision(provisioner: string | undefined, claim: Claim): boolean {
   return provisioner === 'k8s.io/minikube-hostpath' || !(sharedModeOf(claim) || claim.spec.selector)
 }
 
-function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstacle {
+function classObstacle(app: IndexedApp, name: string, claims: readonly Claim[]): Obstacle {
   const { storage } = app.state.spec
   const isLocal = storage && localProvisioner.test(name)
   const storageClass = {
@@ -113,7 +113,7 @@ function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstac
 }
 
 /** Returns the file server's directories that no volume uses. A caller removes those that it takes. */
-function freeDirectories(app: App): string[] {
+function freeDirectories(app: IndexedApp): string[] {
   const volumes = [
     ...app.all<PersistentVolume>('PersistentVolume').map(({ spec }) => spec),
     ...app.own<Pod>('Pod').flatMap(({ spec }) => spec.volumes ?? []),
@@ -170,7 +170,7 @@ function localObstacle(claim: Claim): readonly Obstacle[] {
   ]
 }
 
-function unboundObstacle(app: App, claim: Claim, directories: string[]): readonly Obstacle[] {
+function unboundObstacle(app: IndexedApp, claim: Claim, directories: string[]): readonly Obstacle[] {
   const { name } = claim.metadata
   const { provisioner = noProvisioner, volumeBindingMode } =
     app.find<StorageClass>('StorageClass', classNameOf(claim)) ?? {}
@@ -201,7 +201,7 @@ function unboundObstacle(app: App, claim: Claim, directories: string[]): readonl
 }
 
 /** Returns the storage system of a volume that can't be mounted here. Undefined if it can. */
-function foreignSourceOf(app: App, { spec }: Pick<PersistentVolume, 'spec'>): string | undefined {
+function foreignSourceOf(app: IndexedApp, { spec }: Pick<PersistentVolume, 'spec'>): string | undefined {
   if (spec.hostPath || spec.local) return undefined
   if (spec.nfs) {
     const { server } = spec.nfs
@@ -215,7 +215,7 @@ function foreignSourceOf(app: App, { spec }: Pick<PersistentVolume, 'spec'>): st
   )?.[0]
 }
 
-function foreignVolumeObstacle(app: App, claim: Claim, directories: string[]): readonly Obstacle[] {
+function foreignVolumeObstacle(app: IndexedApp, claim: Claim, directories: string[]): readonly Obstacle[] {
   const volume = app.find<PersistentVolume>('PersistentVolume', claim.spec.volumeName ?? '')
   const source = volume && foreignSourceOf(app, volume)
   if (!volume || !source) return []
@@ -240,7 +240,7 @@ function foreignVolumeObstacle(app: App, claim: Claim, directories: string[]): r
 }
 
 /** Finds the workloads whose own spec names another site's NFS server. */
-function inlineShareObstacles(app: App, directories: string[]): readonly Obstacle[] {
+function inlineShareObstacles(app: IndexedApp, directories: string[]): readonly Obstacle[] {
   const paths = new Map<string, string | undefined>()
   const byOwner = groupBy(app.waitingPods(), (pod) => controllerOf(pod)?.uid)
   return [...byOwner].flatMap(([uid, pods]) => {

@@ -5,7 +5,7 @@ import type { Ingress, IngressClass } from '../../api/generated/networking-v1'
 import { groupBy } from '../../std/group-by'
 import { isMisspelledObject } from './missing-objects'
 import {
-  type App,
+  type IndexedApp,
   createLine,
   kubectl,
   listNames,
@@ -18,7 +18,7 @@ const nginxController = 'k8s.io/ingress-nginx'
 const gatewayController = 'kubarium/gateway-controller'
 const classAnnotation = 'kubernetes.io/ingress.class'
 
-export function entryObstacles(app: App): readonly Obstacle[] {
+export function entryObstacles(app: IndexedApp): readonly Obstacle[] {
   return [...ingressObstacles(app), ...gatewayObstacles(app), ...balancerObstacles(app)]
 }
 
@@ -28,7 +28,7 @@ const namesOf = (objects: readonly { metadata: { name: string } }[]) =>
 const classNameOf = ({ spec, metadata }: Ingress): string =>
   spec?.ingressClassName ?? metadata.annotations?.[classAnnotation] ?? ''
 
-function ingressObstacles(app: App): readonly Obstacle[] {
+function ingressObstacles(app: IndexedApp): readonly Obstacle[] {
   const waiting = app
     .own<Ingress>('Ingress')
     .filter(({ status }) => !status?.loadBalancer?.ingress?.length)
@@ -102,7 +102,7 @@ function adoptLines(ingress: Ingress, ingressClassName: string): readonly string
   ]
 }
 
-function gatewayObstacles(app: App): readonly Obstacle[] {
+function gatewayObstacles(app: IndexedApp): readonly Obstacle[] {
   const builtIn = app
     .all<GatewayClass>('GatewayClass')
     .find(({ spec }) => spec.controllerName === gatewayController)?.metadata.name
@@ -133,7 +133,7 @@ function gatewayObstacles(app: App): readonly Obstacle[] {
   })
 }
 
-function balancerObstacles(app: App): readonly Obstacle[] {
+function balancerObstacles(app: IndexedApp): readonly Obstacle[] {
   if (app.state.spec.provider !== 'none' || app.find('Deployment', 'metallb-system/controller'))
     return []
   const pending = app

@@ -7,7 +7,7 @@ import { inputObstacles } from './inputs'
 import { missingObjectObstacles } from './missing-objects'
 import { mountObstacles } from './mounts'
 import { deviceObstacles, nodeObstacles } from './nodes'
-import { App, type AppState, type Obstacle } from './obstacle'
+import { IndexedApp, type AppState, type Obstacle } from './obstacle'
 import { inactiveObstacles } from './placeholders'
 import { refusalObstacles } from './refusals'
 import { emptySubchartObstacles, subchartObstacles } from './subcharts'
@@ -30,7 +30,7 @@ const rules = [
 
 /** Returns the present obstacles. Those without a remedy come last. */
 export function findObstacles(state: AppState): readonly Obstacle[] {
-  const app = new App(state)
+  const app = new IndexedApp(state)
   return rules
     .flatMap((rule) => rule(app))
     .map((obstacle) => (isTypable(obstacle) ? obstacle : { ...obstacle, remedy: undefined }))

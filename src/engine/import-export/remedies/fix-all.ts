@@ -1,7 +1,7 @@
 import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import { findObstacles } from './find-obstacles'
 import { needsFiles } from './inputs'
-import { App, type AppState, type Obstacle } from './obstacle'
+import { IndexedApp, type AppState, type Obstacle } from './obstacle'
 
 /** The virtual time between two calls of `FixAll.next`. */
 export const pollMicros = 2_000_000
@@ -29,14 +29,14 @@ export class FixAll {
     for (const { id } of next) this.#tried.add(id)
     if (next.length > 0 || this.#activeAt === undefined) this.#activeAt = nowMicros
     const isLoading = !state.files && needsFiles(state.lastApply?.errors ?? '')
-    if (open.length === 0 && !isLoading && isReady(new App(state))) return undefined
+    if (open.length === 0 && !isLoading && isReady(new IndexedApp(state))) return undefined
     const limit = open.length > 0 ? effectMicros : quietMicros
     return nowMicros - this.#activeAt > limit ? undefined : next
   }
 }
 
 /** Whether all of the app's pods exist, and are ready or finished. */
-function isReady(app: App): boolean {
+function isReady(app: IndexedApp): boolean {
   const workloads = [...app.own<Deployment>('Deployment'), ...app.own<StatefulSet>('StatefulSet')]
   return (
     app.waitingPods().length === 0 &&

@@ -4,14 +4,14 @@ import type { Container, Pod, Service } from '../../api/generated/core-v1'
 import type { HTTPRoute } from '../../api/generated/gateway-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
 import { type ServiceHost, serviceSuffix } from '../../api/networking/service-host'
-import type { Call } from '../../lab/calls/call'
+import type { ServiceCall } from '../../lab/calls/call'
 import { findCalls } from '../../lab/calls/find-calls'
 import { ServiceIndex } from '../../lab/calls/service-index'
 import { standInHost } from '../../lab/traffic/hops'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf } from '../copy/pod-spec'
 import { isMisspelled } from './missing-objects'
-import { type App, createLine, kubectl, listNames, type Obstacle, workloadOf } from './obstacle'
+import { type IndexedApp, createLine, kubectl, listNames, type Obstacle, workloadOf } from './obstacle'
 import { groupOf, inactiveObjects, isPassive, placeholderLabel } from './placeholders'
 import { subchartMarkers, subchartOf } from './subcharts'
 
@@ -20,13 +20,13 @@ const otherGroups = /argoproj|keda|autoscaling|traefik|istio|cilium|gateway|open
 const waitCommand = /\b(nc|nslookup|getent|pg_isready|curl|wget|ping)\b/
 
 /** Returns one pod of each workload. */
-const samplePods = (app: App): readonly Pod[] =>
+const samplePods = (app: IndexedApp): readonly Pod[] =>
   Array.from(
     groupBy(app.own<Pod>('Pod'), (pod) => `${pod.metadata.namespace}/${workloadOf(pod).name}`),
     ([, pods]) => pods[0] as Pod,
   )
 
-function callsOf(app: App, { metadata, spec }: Pod, container: Container): readonly Call[] {
+function callsOf(app: IndexedApp, { metadata, spec }: Pod, container: Container): readonly ServiceCall[] {
   const { namespace = '' } = metadata
   const configMap = (name: string) => app.find('ConfigMap', `${namespace}/${name}`)
   const secret = (name: string) => app.find('Secret', `${namespace}/${name}`)
@@ -34,7 +34,7 @@ function callsOf(app: App, { metadata, spec }: Pod, container: Container): reado
 }
 
 /** Returns the hosts in the app's configuration, and its Services, that lead to none of its pods. */
-export function outsideHosts(app: App): readonly string[] {
+export function outsideHosts(app: IndexedApp): readonly string[] {
   const index = ServiceIndex.of(app.all('Service'))
   const services = app
     .own<Service>('Service')
@@ -69,7 +69,7 @@ export function outsideHosts(app: App): readonly string[] {
   return [...new Set([...services, ...hosts])]
 }
 
-export function hostObstacles(app: App): readonly Obstacle[] {
+export function hostObstacles(app: IndexedApp): readonly Obstacle[] {
   const pods = samplePods(app)
   const wanted = pods.flatMap((pod) => missingServices(app, pod))
   const byHost = new Map(wanted.map((one) => [`${one.name}.${one.namespace}`, one]))
@@ -104,7 +104,7 @@ export function hostObstacles(app: App): readonly Obstacle[] {
 }
 
 /** Returns the absent Services that a pod calls, or that one of its scripts waits for. */
-function missingServices(app: App, pod: Pod): readonly ServiceHost[] {
+function missingServices(app: IndexedApp, pod: Pod): readonly ServiceHost[] {
   const index = ServiceIndex.of(app.all('Service'))
   return allContainersOf(pod.spec).flatMap((container) => {
     const script = [container.command, container.args].flat().join(' ')
@@ -121,7 +121,7 @@ function missingServices(app: App, pod: Pod): readonly ServiceHost[] {
 }
 
 /** Returns the host that replaces an absent Service. Undefined if its absence is a mistake. */
-function replacementOf(app: App, wanted: ServiceHost, pods: readonly Pod[]): string | undefined {
+function replacementOf(app: IndexedApp, wanted: ServiceHost, pods: readonly Pod[]): string | undefined {
   const { name, namespace } = wanted
   const neighbors = pods.filter(({ metadata }) => metadata.namespace === namespace)
   if (neighbors.some((pod) => workloadOf(pod).name === name)) return undefined
@@ -138,7 +138,7 @@ function replacementOf(app: App, wanted: ServiceHost, pods: readonly Pod[]): str
 }
 
 /** Operators and charts name their Services after the custom resource or the chart. */
-function isProvided(app: App, { name, namespace }: ServiceHost): boolean {
+function isProvided(app: IndexedApp, { name, namespace }: ServiceHost): boolean {
   const has = (part: string) => `-${name}-`.includes(`-${part.toLowerCase()}-`)
   const operators = inactiveObjects(app).filter((one) => {
     if (isPassive(one) || otherGroups.test(groupOf(one))) return false

@@ -10,7 +10,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf } from '../copy/pod-spec'
 import {
-  type App,
+  type IndexedApp,
   hasCrashed,
   kubectl,
   listWorkloads,
@@ -30,11 +30,11 @@ const popularImages = wordsIn('popular')
 const isTypo = (image: string): boolean =>
   popularImages.some((popular) => editDistance(image.split(':')[0] ?? '', popular) === 1)
 
-export function imageObstacles(app: App): readonly Obstacle[] {
+export function imageObstacles(app: IndexedApp): readonly Obstacle[] {
   return [...pullObstacles(app), ...postgresObstacles(app)]
 }
 
-function pullObstacles(app: App): readonly Obstacle[] {
+function pullObstacles(app: IndexedApp): readonly Obstacle[] {
   const failures = app.waitingPods().flatMap((pod) =>
     containerStatusesOf(pod).flatMap(({ name, state }) => {
       const { image = '' } = allContainersOf(pod.spec).find((one) => one.name === name) ?? {}
@@ -79,7 +79,7 @@ function pullObstacles(app: App): readonly Obstacle[] {
 }
 
 /** Finds the manifests that were written when the tag `latest` of postgres was version 17 or less. */
-function postgresObstacles(app: App): readonly Obstacle[] {
+function postgresObstacles(app: IndexedApp): readonly Obstacle[] {
   const crashes = app.waitingPods().flatMap((pod) =>
     pod.spec.containers
       .filter(({ image = '' }) => /(^|\/)postgres(:latest|:alpine)?$/.test(image))

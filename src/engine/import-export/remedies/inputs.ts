@@ -3,7 +3,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { joinPath } from '../../std/go-path'
 import { baseName, samplesOf } from '../app/paths'
 import { valueFor } from './missing-objects'
-import { type App, applyRemedy, helmCommands, listNames, type Obstacle } from './obstacle'
+import { type IndexedApp, applyRemedy, helmCommands, listNames, type Obstacle } from './obstacle'
 import { missingSubcharts } from './subcharts'
 
 const missingFile = /loading KV pairs: .* lstat \/(?:root|home\/[^/]+)\/(.+): no such file/
@@ -22,7 +22,7 @@ export const needsFiles = (errors: string): boolean =>
 
 type Files = ReadonlyMap<string, string>
 
-export function inputObstacles({ state: { lastApply, files } }: App): readonly Obstacle[] {
+export function inputObstacles({ state: { lastApply, files } }: IndexedApp): readonly Obstacle[] {
   if (!lastApply || !files) return []
   const { line, errors } = lastApply
   const [, path] = missingFile.exec(errors) ?? []

@@ -10,7 +10,7 @@ import { groupBy } from '../../std/group-by'
 import { configReferences } from '../copy/config-references'
 import { allContainersOf } from '../copy/pod-spec'
 import {
-  type App,
+  type IndexedApp,
   createLine,
   kubectl,
   listNames,
@@ -29,7 +29,7 @@ const requiredVariables = new Map(
     .flatMap(([name, images]) => splitWords(images).map((image) => [image, name])),
 )
 
-export function missingObjectObstacles(app: App): readonly Obstacle[] {
+export function missingObjectObstacles(app: IndexedApp): readonly Obstacle[] {
   return [
     ...configObstacles(app),
     ...claimObstacles(app),
@@ -38,7 +38,7 @@ export function missingObjectObstacles(app: App): readonly Obstacle[] {
   ]
 }
 
-function configObstacles(app: App): readonly Obstacle[] {
+function configObstacles(app: IndexedApp): readonly Obstacle[] {
   const uses = app
     .waitingPods()
     .filter(({ status }) => status?.phase === 'Pending')
@@ -105,7 +105,7 @@ function missingKeyObstacle(object: ConfigMap, wanted: readonly string[]): reado
   ]
 }
 
-function claimObstacles(app: App): readonly Obstacle[] {
+function claimObstacles(app: IndexedApp): readonly Obstacle[] {
   const uses = app.waitingPods().flatMap((pod) => {
     const { namespace = '' } = pod.metadata
     // A StatefulSet creates its own claims, whose names end with the pod's.
@@ -154,7 +154,7 @@ function guessedKeys(spec: PodSpec, name: string): readonly string[] {
 }
 
 /** Finds the objects without which admission refuses a workload's pods. */
-function admissionObstacles(app: App): readonly Obstacle[] {
+function admissionObstacles(app: IndexedApp): readonly Obstacle[] {
   const lacks = (kind: string, name: string, namespace?: string) => {
     const names = app
       .all(kind)
@@ -193,11 +193,11 @@ function admissionObstacles(app: App): readonly Obstacle[] {
 }
 
 /** Whether no object of a cluster-scoped kind has the name, but one nearly does. */
-export function isMisspelledObject(app: App, kind: string, name: string): boolean {
+export function isMisspelledObject(app: IndexedApp, kind: string, name: string): boolean {
   return !app.find(kind, name) && isMisspelled(name, app.all(kind).map(keyOf))
 }
 
-function runtimeObstacles(app: App): readonly Obstacle[] {
+function runtimeObstacles(app: IndexedApp): readonly Obstacle[] {
   const kind = 'RuntimeClass'
   const names = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job']
     .flatMap((one) => app.own<Deployment>(one))

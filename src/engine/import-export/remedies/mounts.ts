@@ -15,7 +15,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf, simulatedVolumes } from '../copy/pod-spec'
 import {
-  type App,
+  type IndexedApp,
   hasCrashed,
   kubectl,
   listWorkloads,
@@ -25,7 +25,7 @@ import {
   workloadOf,
 } from './obstacle'
 
-export function mountObstacles(app: App): readonly Obstacle[] {
+export function mountObstacles(app: IndexedApp): readonly Obstacle[] {
   return [
     ...inlineVolumeObstacles(app),
     ...directoryObstacles(app),
@@ -42,14 +42,14 @@ export const ssh = (node: string, ...commands: readonly (readonly string[])[]): 
   ])
 
 /** Returns a claim's volume if that is a disk of the CSI driver. */
-function diskOf(app: App, claimKey: string): PersistentVolume | undefined {
+function diskOf(app: IndexedApp, claimKey: string): PersistentVolume | undefined {
   const claim = app.find<PersistentVolumeClaim>('PersistentVolumeClaim', claimKey)
   const volume = app.find<PersistentVolume>('PersistentVolume', claim?.spec.volumeName ?? '')
   return volume?.spec.csi && volume
 }
 
 /** Finds the volumes in a pod's own spec that need a cloud or another driver. */
-function inlineVolumeObstacles(app: App): readonly Obstacle[] {
+function inlineVolumeObstacles(app: IndexedApp): readonly Obstacle[] {
   const uses = app.waitingPods().flatMap((pod) =>
     (pod.spec.volumes ?? []).flatMap(({ name, ...source }, index) => {
       const [type = ''] = Object.keys(source)
@@ -99,7 +99,7 @@ const missingDirectory =
   /type check failed: (\/.*) is not a directory$|path "(\/.*)" does not exist$/
 
 /** Finds the directories that a `hostPath` or `local` volume expects on its node. */
-function directoryObstacles(app: App): readonly Obstacle[] {
+function directoryObstacles(app: IndexedApp): readonly Obstacle[] {
   const pods = new Map(
     app
       .waitingPods()
@@ -135,7 +135,7 @@ const notEmptyError = /lost\+found|data directory has files in it/
 const permissionError = /permission denied|not writable|AccessDenied|EACCES/i
 
 /** Finds a container that crashes because a new disk has `lost+found`, or belongs to root. */
-function newDiskObstacles(app: App, pod: Pod): readonly Obstacle[] {
+function newDiskObstacles(app: IndexedApp, pod: Pod): readonly Obstacle[] {
   const { namespace, uid } = pod.metadata
   return allContainersOf(pod.spec)
     .filter(({ name }) => hasCrashed(pod, name))
@@ -174,7 +174,7 @@ function newDiskObstacles(app: App, pod: Pod): readonly Obstacle[] {
 }
 
 /** Finds a disk that several workloads or replicas share, as they can only on one machine. */
-function sharedDiskObstacles(app: App): readonly Obstacle[] {
+function sharedDiskObstacles(app: IndexedApp): readonly Obstacle[] {
   const waiting = app
     .waitingPods()
     .filter(({ spec, status }) => spec.nodeName && status?.phase === 'Pending')

@@ -10,7 +10,7 @@ import type { Labels } from '../../api/machinery/selectors'
 import { claimKeysOf } from '../../api/storage/claims'
 import { matchesNodeAffinity, matchesNodeSelector } from '../../api/workloads/node-selector'
 import { groupBy } from '../../std/group-by'
-import { type App, kubectl, listWorkloads, type Obstacle, patchLine } from './obstacle'
+import { type IndexedApp, kubectl, listWorkloads, type Obstacle, patchLine } from './obstacle'
 
 const hostname = 'kubernetes.io/hostname'
 /** The labels that describe the machine itself. The kubelet resets them. */
@@ -18,7 +18,7 @@ const machineLabel = /^(beta\.)?kubernetes\.io\/(os|arch)$/
 const devicesPerWorker = 8
 
 /** Finds the extended resources that a device plugin would advertise, such as `nvidia.com/gpu`. */
-export function deviceObstacles(app: App): readonly Obstacle[] {
+export function deviceObstacles(app: IndexedApp): readonly Obstacle[] {
   const names = app
     .waitingPods()
     .flatMap(({ spec }) =>
@@ -41,7 +41,7 @@ export function deviceObstacles(app: App): readonly Obstacle[] {
   })
 }
 
-export function nodeObstacles(app: App): readonly Obstacle[] {
+export function nodeObstacles(app: IndexedApp): readonly Obstacle[] {
   const nodes = app.all<Node>('Node')
   const stranded = app
     .waitingPods()
@@ -74,7 +74,7 @@ export function nodeObstacles(app: App): readonly Obstacle[] {
 }
 
 /** The node affinities of the volumes that a pod's claims have, or else could bind to. */
-function volumeSelectors(app: App, pod: Pod): readonly (NodeSelector | undefined)[] {
+function volumeSelectors(app: IndexedApp, pod: Pod): readonly (NodeSelector | undefined)[] {
   const volumes = app.all<PersistentVolume>('PersistentVolume')
   return claimKeysOf(pod).map((key) => {
     const { spec } = app.find<PersistentVolumeClaim>('PersistentVolumeClaim', key) ?? {}
@@ -87,7 +87,7 @@ function volumeSelectors(app: App, pod: Pod): readonly (NodeSelector | undefined
   })
 }
 
-function fits(app: App, pod: Pod, node: Node): boolean {
+function fits(app: IndexedApp, pod: Pod, node: Node): boolean {
   return (
     matchesNodeAffinity(node, pod.spec) &&
     volumeSelectors(app, pod).every((selector) => matchesNodeSelector(node, selector))
@@ -95,7 +95,7 @@ function fits(app: App, pod: Pod, node: Node): boolean {
 }
 
 /** The labels that a pod needs and some node lacks, by the first term of each selector. */
-function wantedLabels(app: App, pod: Pod): Labels {
+function wantedLabels(app: IndexedApp, pod: Pod): Labels {
   const own = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   const nodes = app.all<Node>('Node')
   const isCommon = (key: string, values: readonly string[]) =>
@@ -114,7 +114,7 @@ function wantedLabels(app: App, pod: Pod): Labels {
 }
 
 /** Whether the labels let a pod run on a node, and take it from no pod that fits there now. */
-function canLabel(app: App, node: Node, labels: Labels, pod: Pod): boolean {
+function canLabel(app: IndexedApp, node: Node, labels: Labels, pod: Pod): boolean {
   if (Object.keys(labels).some((key) => machineLabel.test(key))) return false
   const metadata = { ...node.metadata, labels: { ...node.metadata.labels, ...labels } }
   const labeled = { ...node, metadata }

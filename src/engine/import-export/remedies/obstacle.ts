@@ -61,7 +61,7 @@ export interface AppState {
 }
 
 /** An `AppState` with its objects indexed by kind. */
-export class App {
+export class IndexedApp {
   readonly state: AppState
   readonly #byKind: ReadonlyMap<string | undefined, readonly KubeObject[]>
 

@@ -3,7 +3,7 @@ import type { CustomResourceDefinition } from '../../api/generated/apiextensions
 import { pluralOf } from '../../api/machinery/plural'
 import type { KubeObject } from '../../api/object'
 import { groupBy } from '../../std/group-by'
-import { type App, createLine, kubectl, listNames, type Obstacle } from './obstacle'
+import { type IndexedApp, createLine, kubectl, listNames, type Obstacle } from './obstacle'
 
 /** Marks a CRD, a Service or a subchart's ConfigMap that a remedy has created. */
 export const placeholderLabel = 'kubarium.io/placeholder'
@@ -44,14 +44,14 @@ export const isPassive = (object: KubeObject): boolean =>
   passiveKinds.get(groupOf(object))?.test(object.kind ?? '') ?? false
 
 /** Returns the objects of all placeholder CRDs. */
-export const inactiveObjects = (app: App): readonly KubeObject[] =>
+export const inactiveObjects = (app: IndexedApp): readonly KubeObject[] =>
   app
     .all<CustomResourceDefinition>('CustomResourceDefinition')
     .filter(isPlaceholder)
     .flatMap(({ spec }) => app.all(spec.names.kind).filter((one) => groupOf(one) === spec.group))
 
 /** Returns one obstacle for each kind, which lasts as long as its objects do. */
-export function inactiveObstacles(app: App): readonly (Obstacle & { readonly kind: string })[] {
+export function inactiveObstacles(app: IndexedApp): readonly (Obstacle & { readonly kind: string })[] {
   const byKind = groupBy(inactiveObjects(app), (one) => `${one.kind}.${groupOf(one)}`)
   return [...byKind].map(([id, objects]) => {
     const [first] = objects as [KubeObject]

@@ -4,7 +4,7 @@ import { API_GROUPS } from '../../api/machinery/discovery'
 import { formatCount } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
 import { isMisspelled, isMisspelledObject } from './missing-objects'
-import { type App, applyRemedy, helmCommands, kubectl, listNames, type Obstacle } from './obstacle'
+import { type IndexedApp, applyRemedy, helmCommands, kubectl, listNames, type Obstacle } from './obstacle'
 import { definitionLines, type RefusedKind } from './placeholders'
 
 const missingNamespace = /namespaces "([a-z0-9-]+)" not found/g
@@ -12,7 +12,7 @@ const missingKind = /no matches for kind "(\w+)" in version "([\w.-]+)\/(\w+)"/g
 /** The groups of which Kubernetes has removed a version that manifests still use. */
 const builtInGroup = /^(extensions|apps|batch|policy|autoscaling|[a-z.]+\.k8s\.io)$/
 
-export function refusalObstacles(app: App): readonly Obstacle[] {
+export function refusalObstacles(app: IndexedApp): readonly Obstacle[] {
   const { line = '', errors = '' } = app.state.lastApply ?? {}
   const namespaces = [
     ...new Set([...errors.matchAll(missingNamespace)].map(([, name = '']) => name)),
@@ -73,7 +73,7 @@ function operatorObstacle(kinds: readonly RefusedKind[], line: string): Obstacle
   }
 }
 
-function namespaceObstacle(app: App, names: readonly string[], line: string): Obstacle {
+function namespaceObstacle(app: IndexedApp, names: readonly string[], line: string): Obstacle {
   const absent = names.filter((name) => !app.find('Namespace', name))
   const subject = `${names.length === 1 ? 'Namespace' : 'Namespaces'} ${listNames(names)}`
   const lines = absent.map((name) => kubectl('create', 'namespace', name))

@@ -4,7 +4,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { fieldOf } from '../../std/plain-object'
 import { parseYaml } from '../../std/yaml-text'
 import { parentOf } from '../app/paths'
-import { type App, applyRemedy, listNames, type Obstacle } from './obstacle'
+import { type IndexedApp, applyRemedy, listNames, type Obstacle } from './obstacle'
 import { isPlaceholder, placeholderLabel } from './placeholders'
 
 export const missingSubcharts = /missing in charts\/ directory: ([\w., -]+)/
@@ -13,20 +13,20 @@ export const missingSubcharts = /missing in charts\/ directory: ([\w., -]+)/
 const marker = `{apiVersion: v1, kind: ConfigMap, metadata: {name: "{{ .Release.Name }}-{{ kebabcase .Chart.Name }}-placeholder", labels: {${placeholderLabel}: "{{ .Chart.Name }}"}}}`
 
 /** Returns one ConfigMap for each enabled dependency that a placeholder replaces. */
-export const subchartMarkers = (app: App): readonly KubeObject[] =>
+export const subchartMarkers = (app: IndexedApp): readonly KubeObject[] =>
   app.all('ConfigMap').filter(isPlaceholder)
 
 export const subchartOf = ({ metadata }: KubeObject): string =>
   metadata.labels?.[placeholderLabel] ?? ''
 
-export const emptySubchartObstacles = (app: App): readonly Obstacle[] =>
+export const emptySubchartObstacles = (app: IndexedApp): readonly Obstacle[] =>
   subchartMarkers(app).map((one) => ({
     id: `subchart ${one.metadata.uid}`,
     title: `The chart's dependency ${subchartOf(one)} is enabled, but doesn't run.`,
     detail: 'Run helm dependency build in your repository to include it.',
   }))
 
-export function subchartObstacles({ state: { lastApply, files } }: App): readonly Obstacle[] {
+export function subchartObstacles({ state: { lastApply, files } }: IndexedApp): readonly Obstacle[] {
   const names = [...new Set(missingSubcharts.exec(lastApply?.errors ?? '')?.[1]?.split(', '))]
   if (!lastApply || !files || names.length === 0) return []
   const args = lastApply.line.split(/[\s;']+/).map((arg) => arg.replace(/^[.~]\//, ''))

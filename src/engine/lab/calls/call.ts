@@ -68,7 +68,7 @@ export type CallTarget =
   /** Another unknown host, or one outside the cluster. The call isn't made, and fails nothing. */
   | { readonly type: 'not simulated' }
 
-export interface Call {
+export interface ServiceCall {
   /**
    * The host as the configuration has it, in lower case: `db`, `queue-0.queue.billing`. For a Secret's
    * host that isn't simulated, it is the Secret's key instead.

@@ -14,7 +14,7 @@ export interface DataDirectory {
   readonly hiddenMount?: string
 }
 
-export interface Server {
+export interface DatabaseServer {
   readonly product: Product
   readonly container: Container
   /** The text of its mounted configuration files. Undefined if they weren't read. */
@@ -43,13 +43,13 @@ export function mountsOf({ volumes = [] }: PodSpec, { volumeMounts = [] }: Conta
 }
 
 /** Returns a server's files, variables and command as lines. Later settings take precedence. */
-export function settingsText({ container, config = '' }: Server): string {
+export function settingsText({ container, config = '' }: DatabaseServer): string {
   const variables = (container.env ?? []).map(({ name, value = '' }) => `${name}=${value}`)
   return [config, ...variables, commandOf(container)].join('\n').replace(/^[ \t]*#.*/gm, '')
 }
 
 /** Returns the last value of the settings that a pattern names. Undefined if there is none. */
-export function settingOf(server: Server, names: string): string | undefined {
+export function settingOf(server: DatabaseServer, names: string): string | undefined {
   // Matches `NAME=value`, `--name value` and `name: "value"`.
   const pattern = new RegExp(`(?<![a-zA-Z])(?:${names})["']?[ \t=:]+["']?([^\\s"';]*)`, 'gm')
   const expand = (all: string, name: string) =>
@@ -60,7 +60,7 @@ export function settingOf(server: Server, names: string): string | undefined {
 }
 
 /** Returns the image's own data directory. Undefined if its name and tag don't determine it. */
-export function defaultDirectory({ product, container }: Server): string | undefined {
+export function defaultDirectory({ product, container }: DatabaseServer): string | undefined {
   const { image = '' } = container
   const repository = shortRepository(image)
   if (isBitnami(container)) {
@@ -76,7 +76,7 @@ export function defaultDirectory({ product, container }: Server): string | undef
 }
 
 /** Undefined if the directory isn't known, or if a volume elsewhere may have the data instead. */
-export function locateData(spec: PodSpec, server: Server): DataDirectory | undefined {
+export function locateData(spec: PodSpec, server: DatabaseServer): DataDirectory | undefined {
   const { product, container, config } = server
   const mounts = mountsOf(spec, container)
   const usual = defaultDirectory(server) ?? mounts.find(({ at }) => at === product.directory)?.at

@@ -2,7 +2,7 @@
 import rows from './demos.json'
 import { matchesImage, shortRepository } from './repository-patterns'
 
-export interface Demo {
+export interface DemoApp {
   /**
    * The image's repositories, without tag or digest. `*` matches any text. A name on Docker Hub has
    * no `docker.io/`.
@@ -19,10 +19,10 @@ export interface Demo {
   readonly source: string
 }
 
-const demos: readonly Demo[] = rows
+const demos: readonly DemoApp[] = rows
 
 /** Returns the first row for an image reference. Undefined if there is none. */
-export function demoOf(image: string): Demo | undefined {
+export function demoOf(image: string): DemoApp | undefined {
   const repository = shortRepository(image)
   return demos.find(({ images }) => matchesImage(images, repository))
 }

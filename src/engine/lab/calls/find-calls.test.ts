@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Container, Service } from '../../api/generated/core-v1'
 import { encodeBase64 } from '../../std/base64'
 import { callsAnnotation, formatCalls, parseCalls } from './annotation'
-import type { Call } from './call'
+import type { ServiceCall } from './call'
 import demos from './demos.json'
 import { findCalls } from './find-calls'
 import { maskPasswords } from './mask'
@@ -39,7 +39,7 @@ interface Options {
   readonly annotation?: string
 }
 
-function find({ container, app = 'api', data = {}, annotation }: Options): readonly Call[] {
+function find({ container, app = 'api', data = {}, annotation }: Options): readonly ServiceCall[] {
   const whole = { name: app, image: 'acme/app:1', ...container }
   const annotations = annotation === undefined ? undefined : { [callsAnnotation]: annotation }
   const volumes = [{ name: 'files', configMap: { name: 'settings' } }]
@@ -59,7 +59,7 @@ function find({ container, app = 'api', data = {}, annotation }: Options): reado
 }
 
 function textOf(options: Options): string {
-  const describeCall = (call: Call) => {
+  const describeCall = (call: ServiceCall) => {
     const { target } = call
     const near = target.type === 'missing' && target.nearMatch ? `, ${target.nearMatch}?` : ''
     return formatCalls([call]) + (target.type === 'service' ? '' : ` (${target.type}${near})`)

@@ -1,6 +1,6 @@
 // Finds a stand-in's calls, for the engine and for the App view.
 import { callsAnnotation, parseCalls } from './annotation'
-import type { Call, Caller, Services } from './call'
+import type { ServiceCall, Caller, Services } from './call'
 import { demoOf } from './demos'
 import { guessCalls } from './guess-calls'
 import { isDatabase } from './keys'
@@ -15,14 +15,14 @@ const workerName = /\b(worker|consumer|load-?gen(erator)?)\b/
  * Returns a container's calls, in the order of its configuration, with those that aren't simulated
  * last. It doesn't check that the container is a stand-in.
  */
-export function findCalls(caller: Caller, services: Services): readonly Call[] {
+export function findCalls(caller: Caller, services: Services): readonly ServiceCall[] {
   const scope = { caller, index: ServiceIndex.of(services) }
   const annotation = caller.metadata.annotations?.[callsAnnotation]
   const calls =
     annotation === undefined
       ? withDemo(scope, guessCalls(scope))
       : annotatedCalls(scope, String(annotation ?? ''))
-  const isMade = ({ target }: Call) => target.type !== 'not simulated'
+  const isMade = ({ target }: ServiceCall) => target.type !== 'not simulated'
   return [...calls.filter(isMade), ...calls.filter((call) => !isMade(call))].slice(0, callsMax)
 }
 
@@ -33,7 +33,7 @@ export const callsByItself = (caller: Caller, services: Services): boolean =>
     .inNamespace(caller.namespace)
     .some((service) => selects(service, caller) && !service.spec?.ports?.every(isMetricsPort))
 
-function annotatedCalls(scope: Scope, annotation: string): readonly Call[] {
+function annotatedCalls(scope: Scope, annotation: string): readonly ServiceCall[] {
   return parseCalls(annotation)
     .entries.slice(0, callsMax)
     .map((entry) => ({
@@ -43,14 +43,14 @@ function annotatedCalls(scope: Scope, annotation: string): readonly Call[] {
     }))
 }
 
-function withDemo(scope: Scope, guessed: readonly Call[]): readonly Call[] {
+function withDemo(scope: Scope, guessed: readonly ServiceCall[]): readonly ServiceCall[] {
   const demo = demoOf(String(scope.caller.container.image))
   if (!demo) return guessed
-  const isCalled = ({ host }: Call) => !demo.neverCalls?.includes(host.split('.')[0]!)
+  const isCalled = ({ host }: ServiceCall) => !demo.neverCalls?.includes(host.split('.')[0]!)
   const calls = new Map(guessed.filter(isCalled).map((call) => [targetKey(call), call]))
   for (const entry of parseCalls(demo.calls).entries) {
     const location = locate(scope, { ...entry, mustExist: isDatabase([], entry.port) })
-    const call: Call = { ...entry, ...location, source: { type: 'demo', url: demo.source } }
+    const call: ServiceCall = { ...entry, ...location, source: { type: 'demo', url: demo.source } }
     const known = calls.get(targetKey(call))
     // The manifest may have replaced the default host with another.
     const isReplaced = guessed.some(({ port }) => port === entry.port || entry.port === undefined)

@@ -1,10 +1,10 @@
 // Decides which addresses in a container's configuration are calls, and which of those are required.
 import { groupBy } from '../../std/group-by'
-import type { Call, Caller } from './call'
+import type { ServiceCall, Caller } from './call'
 import { isTelemetry, meaningOf, wordsOf } from './keys'
 import { locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
-import { type Mention, mentionsIn } from './mentions'
+import { type AddressMention, mentionsIn } from './mentions'
 import { isOtherProtocol } from './protocol-ports'
 import { shortRepository } from './repository-patterns'
 import { settingsOf } from './settings'
@@ -22,7 +22,7 @@ const siteCaller = /gateway|proxy|bff|load|traffic|bot\b|\btest|monitor/
 const frontEnd = /front|\bweb|\bui\b|portal|(^|,)(shop|site|store)(,|$)/
 const podName = /^[^.]+-\d+\./
 
-export function guessCalls(scope: Scope): readonly Call[] {
+export function guessCalls(scope: Scope): readonly ServiceCall[] {
   const mentions = mentionsIn(settingsOf(scope.caller)).filter(({ host }) => !noHost.test(host))
   const bySource = groupBy(mentions, ({ setting }) => (setting.isBulk ? setting.path.join() : ''))
   const calls = [...bySource].flatMap(([source, all]) => {
@@ -42,7 +42,7 @@ export function guessCalls(scope: Scope): readonly Call[] {
   )
 }
 
-function isOwn({ caller, index }: Scope, { host }: Mention): boolean {
+function isOwn({ caller, index }: Scope, { host }: AddressMention): boolean {
   const service = index.resolve(host, caller.namespace)?.service
   return service !== undefined && selects(service, caller)
 }
@@ -51,7 +51,7 @@ function isOwn({ caller, index }: Scope, { host }: Mention): boolean {
  * Weighs the calls from an object that the container takes whole. A front end calls the services that
  * a shared object lists. A backend or a queue's worker calls few of them.
  */
-function fromWholeObject(scope: Scope, calls: readonly Call[], isShared: boolean): readonly Call[] {
+function fromWholeObject(scope: Scope, calls: readonly ServiceCall[], isShared: boolean): readonly ServiceCall[] {
   const { caller, index } = scope
   const all = index.inNamespace(caller.namespace)
   const own = all.filter((service) => selects(service, caller))
@@ -60,7 +60,7 @@ function fromWholeObject(scope: Scope, calls: readonly Call[], isShared: boolean
   const isExposed = exposed.length > 0 && exposed.every((service) => own.includes(service))
   if (isExposed || siteCaller.test(namesOf(scope.caller)) || frontEnd.test(namesOf(scope.caller)))
     return calls
-  const isSibling = ({ target, port = 0, isOptional }: Call) =>
+  const isSibling = ({ target, port = 0, isOptional }: ServiceCall) =>
     target.type === 'service' && !isOptional && !isOtherProtocol(port)
   const isDirectory = new Set(calls.filter(isSibling).map(targetKey)).size + 1 >= directorySizeMin
   return calls.flatMap((call) => {
@@ -70,7 +70,7 @@ function fromWholeObject(scope: Scope, calls: readonly Call[], isShared: boolean
 }
 
 /** Undefined if the address is no call. */
-function guessCall(scope: Scope, mention: Mention): Call | undefined {
+function guessCall(scope: Scope, mention: AddressMention): ServiceCall | undefined {
   const { setting, host, port, likelyPort, isCertain, isData } = mention
   const { key, type } = setting
   const { stem, isSite, isHost } = meaningOf(key)
@@ -99,7 +99,7 @@ function guessCall(scope: Scope, mention: Mention): Call | undefined {
  * Whether a variable has an address that only a Service can provide: a name without a dot. Without a
  * port, such a word may be a program or a path, as in `WSGI_SERVER=gunicorn`.
  */
-function mustBeService({ metadata, spec }: Caller, { setting, host, port }: Mention): boolean {
+function mustBeService({ metadata, spec }: Caller, { setting, host, port }: AddressMention): boolean {
   const { dnsPolicy = 'ClusterFirst', hostNetwork } = spec
   const usesClusterDns =
     dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)
@@ -110,10 +110,10 @@ function mustBeService({ metadata, spec }: Caller, { setting, host, port }: Ment
 }
 
 function callOf(
-  mention: Mention,
-  location: Pick<Call, 'target' | 'port'>,
+  mention: AddressMention,
+  location: Pick<ServiceCall, 'target' | 'port'>,
   isOptional: boolean,
-): Call {
+): ServiceCall {
   const { setting, host } = mention
   const { target } = location
   // The source of a call that fails is the setting to correct.
@@ -130,8 +130,8 @@ function callOf(
 }
 
 /** Makes one call of the mentions of one target, from the mention that works and is required. */
-function merge(calls: readonly Call[]): Call {
-  const rank = ({ target, isOptional }: Call) =>
+function merge(calls: readonly ServiceCall[]): ServiceCall {
+  const rank = ({ target, isOptional }: ServiceCall) =>
     (target.type === 'service' ? 0 : 2) + Number(isOptional)
   const best = calls.toSorted((a, b) => rank(a) - rank(b))[0]!
   const pods = new Set(calls.flatMap(({ host }) => podName.exec(host) ?? []))

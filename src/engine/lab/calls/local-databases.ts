@@ -5,7 +5,7 @@ import type { Caller } from './call'
 import { isDataStore } from './data-directory'
 import { wordsOf } from './keys'
 import { selects } from './locate'
-import { type Mention, mentionsIn } from './mentions'
+import { type AddressMention, mentionsIn } from './mentions'
 import { databasePorts } from './protocol-ports'
 import { settingsOf } from './settings'
 import { commandOf } from './store-products'
@@ -42,12 +42,12 @@ export function mayServeLocally(caller: Caller, services: readonly Service[]): b
 }
 
 /** Returns the variables and flags with a local database that no other setting replaces or turns off. */
-export function localDatabases(caller: Caller): readonly Mention[] {
+export function localDatabases(caller: Caller): readonly AddressMention[] {
   if (caller.metadata.annotations?.[callsAnnotation] !== undefined) return []
   const settings = settingsOf(caller)
   const databases = mentionsIn(settings).filter(({ isData, isCertain }) => isData && isCertain)
   const remote = databases.filter(({ host }) => !loopback.test(host))
-  const isUnused = (mention: Mention) => {
+  const isUnused = (mention: AddressMention) => {
     const words = wordsOf(mention.setting.key)
     return (
       unusedKey.test(words.join(' ')) ||
@@ -64,11 +64,11 @@ export function localDatabases(caller: Caller): readonly Mention[] {
   )
 }
 
-const portOf = ({ port, likelyPort }: Mention) => port ?? likelyPort
-const isCache = (mention: Mention) => cachePorts.includes(portOf(mention))
+const portOf = ({ port, likelyPort }: AddressMention) => port ?? likelyPort
+const isCache = (mention: AddressMention) => cachePorts.includes(portOf(mention))
 
 /** `DB_HOST` may mean any database but a cache. */
-const mayBeSame = (a: Mention, b: Mention): boolean =>
+const mayBeSame = (a: AddressMention, b: AddressMention): boolean =>
   portOf(a) && portOf(b) ? portOf(a) === portOf(b) : isCache(a) === isCache(b)
 
 /** Whether a key is such as `REDIS_ENABLED` or `USE_REDIS`, for the words of `REDIS_HOST`. */

@@ -2,7 +2,7 @@
 import type { Service, ServicePort } from '../../api/generated/core-v1'
 import { serviceSelects } from '../../api/networking/service-selector'
 import type { CallEntry } from './annotation'
-import type { Call, Caller, CallTarget } from './call'
+import type { ServiceCall, Caller, CallTarget } from './call'
 import { isTelemetry, wordsOf } from './keys'
 import { namespaceOf, type ServiceIndex, type ServiceName } from './service-index'
 
@@ -11,7 +11,7 @@ export interface Scope {
   readonly index: ServiceIndex
 }
 
-export interface Destination extends Pick<CallEntry, 'host' | 'port'> {
+export interface CallDestination extends Pick<CallEntry, 'host' | 'port'> {
   /** Whether a missing Service is a mistake even without a near match. */
   readonly mustExist: boolean
   /** The port to prefer among the Service's, if `port` is undefined. */
@@ -21,7 +21,7 @@ export interface Destination extends Pick<CallEntry, 'host' | 'port'> {
 const notSimulated: CallTarget = { type: 'not simulated' }
 
 /** Identifies a call's target: a Service as `namespace/name`, or else the host. */
-export const targetKey = ({ target, host }: Call): string =>
+export const targetKey = ({ target, host }: ServiceCall): string =>
   target.type === 'not simulated' ? host : `${target.namespace}/${target.name}`
 
 export const isMetricsPort = ({ name = '' }: ServicePort): boolean => isTelemetry(wordsOf(name))
@@ -33,7 +33,7 @@ export const namesOf = ({ container, metadata }: Caller): string =>
 export const selects = (service: Service, { namespace, metadata }: Caller): boolean =>
   serviceSelects(service, { namespace, labels: metadata.labels })
 
-export function locate(scope: Scope, destination: Destination): Pick<Call, 'target' | 'port'> {
+export function locate(scope: Scope, destination: CallDestination): Pick<ServiceCall, 'target' | 'port'> {
   const { host, port, mustExist, likelyPort } = destination
   const resolve = (name: string) => scope.index.resolve(name, scope.caller.namespace)
   const named = resolve(host)

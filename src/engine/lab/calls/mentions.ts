@@ -5,7 +5,7 @@ import { isDatabase, meaningOf, wordsOf } from './keys'
 import { usualPort } from './protocol-ports'
 import type { Setting } from './settings'
 
-export interface Mention extends Address {
+export interface AddressMention extends Address {
   readonly setting: Setting
   /** The variable that has the host, if `setting` only refers to it, as in `postgres://$(HOST)`. */
   readonly hostSetting: Setting | undefined
@@ -21,10 +21,10 @@ const webPorts: ReadonlyMap<string, number> = new Map(
   Object.entries({ http: 80, ws: 80, https: 443, wss: 443 }),
 )
 
-export function mentionsIn(settings: readonly Setting[]): readonly Mention[] {
+export function mentionsIn(settings: readonly Setting[]): readonly AddressMention[] {
   const ports = portsByStem(settings)
   const variables = settings.filter(({ type }) => type === 'variable')
-  const mentionOf = (setting: Setting, address: Address): Mention => {
+  const mentionOf = (setting: Setting, address: Address): AddressMention => {
     const { host, scheme } = address
     const { stem } = meaningOf(setting.key)
     const words = [...wordsOf(scheme), ...wordsOf(setting.key)]

@@ -7,7 +7,7 @@ import type { ProviderApiState, QuotaName } from '../state'
 import type { BrowserCommand } from '../traffic/browser'
 import type { Hop } from '../traffic/hops'
 import type { RequestRoute } from '../traffic/requests'
-import type { DockerBuild, ImageTag } from './docker'
+import type { DockerBuild, PushedTag } from './docker'
 import type { RegistrySetting } from './registries'
 import type { ExistingDisk, StandIns } from './stand-ins'
 import type { ImageDescription, ImageNames } from './user-image'
@@ -196,7 +196,7 @@ export type LabCommand =
   /** Loads an image onto every machine. If no registry has it, its behavior is guessed. */
   | { readonly type: 'loadImage'; readonly image: string }
   /** Names an image in Docker, in its registry or on nodes, or removes the name there. */
-  | ({ readonly type: 'setImageTag' } & ImageTag)
+  | ({ readonly type: 'setImageTag' } & PushedTag)
   /** Makes a generic server run in these containers instead of their images' programs. */
   | ({ readonly type: 'addStandIns' } & StandIns)
   /** Adds disks to the storage backend, for PersistentVolumes that already name them. */
@@ -212,7 +212,7 @@ export type LabCommand =
     } & ImageNames)
 
 /** A message about one line of a Dockerfile. Lines are numbered from 1. */
-export interface LineNote {
+export interface DockerfileNote {
   readonly line: number
   readonly text: string
 }
@@ -238,7 +238,7 @@ export type CommandResult =
        * The Dockerfile lines that were handled differently than Docker would, for a `buildImage`
        * command.
        */
-      readonly notes?: readonly LineNote[]
+      readonly notes?: readonly DockerfileNote[]
     }
   | {
       readonly ok: false

@@ -17,7 +17,7 @@ export const dockerPlace = '@docker'
 /** The registry that the image's name refers to. */
 export const registryPlace = '@registry'
 
-export interface ImageTag {
+export interface PushedTag {
   readonly image: string
   readonly places: readonly ImagePlace[]
   /** The image that gets the name. Undefined removes the name. */

@@ -1,6 +1,6 @@
 // The reasons why a container's calls to other programs fail.
 
-import { row, type Table } from './cause-row'
+import { row, type CauseTable } from './cause-row'
 
 /** Turns a sentence into a clause. One that begins with a kind or a name keeps its capital. */
 const because = (reason: string): string =>
@@ -95,4 +95,4 @@ export const callCauses = {
     ],
     warns: 'whenNew',
   }),
-} as const satisfies Table
+} as const satisfies CauseTable

@@ -55,10 +55,10 @@ export interface CauseTraits {
  * `when` is ` in 4:10` if the wait has a deadline, and otherwise empty. `it` begins a sentence about the
  * entry's object: `It` beside that object, and its name elsewhere.
  */
-export type Wording<Figures> = (figures: Figures, when: string, it: string) => Words
+export type CauseWording<Figures> = (figures: Figures, when: string, it: string) => Words
 
 export interface CauseRow<Figures> extends CauseTraits {
-  readonly words: Wording<Figures>
+  readonly words: CauseWording<Figures>
   /** What follows the names of several machines with this cause, such as `are off`. */
   readonly plural?: (figures: NoInfer<Figures>) => string
   /** Undefined if the entry's type and wait say enough. */
@@ -70,7 +70,7 @@ export const row = <Figures>(definition: CauseRow<Figures>): CauseRow<NoInfer<Fi
   definition
 
 /** A row that has nothing but words is written as that function alone. */
-export type Table = { readonly [type: string]: Wording<never> | CauseRow<never> }
+export type CauseTable = { readonly [type: string]: CauseWording<never> | CauseRow<never> }
 
 /** A wait for what the timeline names, such as `a volume`. */
 export const waitingFor = (subject: string): CauseWait => ({

@@ -1,7 +1,7 @@
 // Every cause of the diagnosis. The type `Cause` follows from these tables, so no cause can lack its row.
 
 import { callCauses } from './call-causes'
-import type { CauseRow, CauseTraits, CauseWait, Wording } from './cause-row'
+import type { CauseRow, CauseTraits, CauseWait, CauseWording } from './cause-row'
 import { containerCauses } from './container-causes'
 import { controlPlaneCauses } from './control-plane-causes'
 import { machineCauses } from './machine-causes'
@@ -28,14 +28,14 @@ const causes = {
 
 type Causes = typeof causes
 type WordingOf<Row> = Row extends { readonly words: infer Words } ? Words : Row
-type FiguresOf<Row> = WordingOf<Row> extends Wording<infer Figures> ? Figures : never
+type FiguresOf<Row> = WordingOf<Row> extends CauseWording<infer Figures> ? Figures : never
 
 export type Cause = {
   [Type in keyof Causes]: Readonly<{ type: Type } & FiguresOf<Causes[Type]>>
 }[keyof Causes]
 
 function rowOf({ type }: Cause): CauseRow<Cause> {
-  const found = causes[type] as Wording<Cause> | CauseRow<Cause>
+  const found = causes[type] as CauseWording<Cause> | CauseRow<Cause>
   return typeof found === 'function' ? { words: found } : found
 }
 

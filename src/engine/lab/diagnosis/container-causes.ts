@@ -1,7 +1,7 @@
 // The causes that begin in one container of a pod.
 
 import { formatCount } from '../explanations/words'
-import { row, type Table } from './cause-row'
+import { row, type CauseTable } from './cause-row'
 import { curlyWord, type Logged, logText, quote, type Words } from './wording'
 
 type In = { readonly container: string }
@@ -264,4 +264,4 @@ export const containerCauses = {
     'readiness gate',
     `Nothing has set the condition ${condition}, which is a readiness gate.`,
   ],
-} as const satisfies Table
+} as const satisfies CauseTable

@@ -1,19 +1,19 @@
 // The causes of the control plane's entry, and of DNS.
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
-import { row, type Table, waitingFor } from './cause-row'
-import { faultOnMachinesText, type Origin, originTexts } from './process-faults'
+import { row, type CauseTable, waitingFor } from './cause-row'
+import { faultOnMachinesText, type FaultOrigin, originTexts } from './process-faults'
 import { type Names, names, quote, type Words } from './wording'
 
 const be = (all: Names) => pluralize(all.length, 'is')
 
 /** `origin` is the process with which the trouble begins. Undefined if none is known to be broken. */
-type Begun = { readonly origin?: Origin | undefined }
+type Begun = { readonly origin?: FaultOrigin | undefined }
 
-const originText = (origin: Origin | undefined) => (origin ? originTexts(origin).join(' ') : '')
+const originText = (origin: FaultOrigin | undefined) => (origin ? originTexts(origin).join(' ') : '')
 
 /** For a process without which the API can't work. `what` continues “Without”. */
-function essentialWords(short: string, origin: Origin, what: string): Words {
+function essentialWords(short: string, origin: FaultOrigin, what: string): Words {
   const [state, reason] = originTexts(origin)
   return [short, `${state} Without ${what}, nothing can be changed.`, reason]
 }
@@ -176,4 +176,4 @@ export const controlPlaneCauses = {
     'no DNS',
     `${lacksService ? "Service kube-dns doesn't exist" : 'DNS has no pods'}, so pods can't resolve any name.`,
   ],
-} as const satisfies Table
+} as const satisfies CauseTable

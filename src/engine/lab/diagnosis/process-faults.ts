@@ -28,7 +28,7 @@ export type ProcessDown = On & {
 }
 
 /** The process with which the control plane's trouble begins. `machine` is the first with a known fault. */
-export type Origin = ProcessDown & {
+export type FaultOrigin = ProcessDown & {
   /** All machines on which this process is down. */
   readonly machines: Names
   /** Those of them that have the same fault. */
@@ -49,11 +49,11 @@ export function processDownText({ machine, process, isReturning, fault }: Proces
 }
 
 /** Continues a text that has already said which process doesn't run. Empty without a fault. */
-export const faultOnMachinesText = (origin: Origin | undefined): string =>
+export const faultOnMachinesText = (origin: FaultOrigin | undefined): string =>
   origin?.fault ? `On ${names(origin.alike, 'machine')}, ${reasonText(origin.fault)}.` : ''
 
 /** Returns a sentence on where the process is down, and one on why. */
-export function originTexts(origin: Origin): readonly [state: string, reason: string] {
+export function originTexts(origin: FaultOrigin): readonly [state: string, reason: string] {
   const { process, machines, alike, fault } = origin
   const subject = subjectText(process, machines)
   return fault && alike.length === machines.length

@@ -3,7 +3,7 @@
 import { parseIpv4 } from '../../std/ipv4'
 import { formatCount, formatList } from '../explanations/words'
 import { type LostForward, lostForwardText } from '../traffic/port-forward'
-import { row, type Table, waitingForMachines } from './cause-row'
+import { row, type CauseTable, waitingForMachines } from './cause-row'
 import { type Names, names, namesMax, type On, quote } from './wording'
 
 type Remedy = { readonly command: string | undefined }
@@ -209,4 +209,4 @@ export const referenceCauses = {
     'unknown',
     `The page can't read the cluster's ${kind}s.`,
   ],
-} as const satisfies Table
+} as const satisfies CauseTable

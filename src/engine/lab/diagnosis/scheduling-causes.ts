@@ -1,7 +1,7 @@
 // The causes of a pod that has no node.
 
 import { formatCount, formatList } from '../explanations/words'
-import { row, type Table } from './cause-row'
+import { row, type CauseTable } from './cause-row'
 import { type Names, names, type Words } from './wording'
 
 /** What keeps a pod off a node, as the predicates for one node and for several. */
@@ -15,8 +15,8 @@ const obstacles = {
   port: ['has the host port in use', 'have the host port in use'],
   placement: ['would break a placement rule', 'would break a placement rule'],
 } as const
-export type Obstacle = keyof typeof obstacles
-type Rejected = { readonly machines: Names; readonly why: Obstacle }
+export type SchedulingObstacle = keyof typeof obstacles
+type Rejected = { readonly machines: Names; readonly why: SchedulingObstacle }
 
 /** `others` are the remaining nodes, of which several with one obstacle are only counted. */
 function needsNodeText({
@@ -94,4 +94,4 @@ export const schedulingCauses = {
     ],
     isMendable: true,
   }),
-} as const satisfies Table
+} as const satisfies CauseTable

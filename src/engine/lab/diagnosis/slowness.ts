@@ -2,7 +2,7 @@
 
 import { type Micros, millis, seconds } from '../../sim/time'
 import { formatList, pluralize } from '../explanations/words'
-import { row, type Table } from './cause-row'
+import { row, type CauseTable } from './cause-row'
 import { type Names, names } from './wording'
 
 export interface Slowness {
@@ -109,4 +109,4 @@ export const slownessCauses = {
     isInStatus: true,
     endsByRequest: true,
   }),
-} as const satisfies Table
+} as const satisfies CauseTable

@@ -1,6 +1,6 @@
 // Mistakes that the real program would fail on, although its stand-in works.
 
-import { row, type Table } from './cause-row'
+import { row, type CauseTable } from './cause-row'
 import type { Names } from './wording'
 
 const routesMax = 8
@@ -19,4 +19,4 @@ export const standInCauses = {
     marksField: true,
     warns: 'whenTouched',
   }),
-} as const satisfies Table
+} as const satisfies CauseTable

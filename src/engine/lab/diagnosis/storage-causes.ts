@@ -1,6 +1,6 @@
 // The reasons why a claim has no volume, or a pod can't use it.
 
-import { row, type Table, waitingFor } from './cause-row'
+import { row, type CauseTable, waitingFor } from './cause-row'
 import type { Names } from './wording'
 
 export const storageCauses = {
@@ -63,4 +63,4 @@ export const storageCauses = {
     ],
     marksField: true,
   }),
-} as const satisfies Table
+} as const satisfies CauseTable

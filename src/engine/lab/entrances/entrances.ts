@@ -37,17 +37,17 @@ export interface Entrance {
 }
 
 /** The objects of one kind. Their keys are `namespace/name`. */
-export interface Table<T> {
+export interface ObjectLookup<T> {
   all(): readonly T[]
   get(key: string): T | undefined
 }
 
 export interface AppTables {
-  readonly services: Table<Service>
-  readonly deployments: Table<Deployment>
-  readonly ingresses: Table<Ingress>
-  readonly pods: Table<Pod>
-  readonly configMaps: Table<ConfigMap>
+  readonly services: ObjectLookup<Service>
+  readonly deployments: ObjectLookup<Deployment>
+  readonly ingresses: ObjectLookup<Ingress>
+  readonly pods: ObjectLookup<Pod>
+  readonly configMaps: ObjectLookup<ConfigMap>
 }
 
 interface EntranceTables extends AppTables {

@@ -33,7 +33,7 @@ export type BeatSource = { readonly object: StepObject } & (
 )
 
 /** `goal` is the wait for a lesson's step while no timer is pending, so its end is only a limit. */
-export type WaitType = Wait['type'] | 'goal'
+export type SkippedWaitType = Wait['type'] | 'goal'
 
 export interface AutoState {
   /** Undefined unless the clock is held for a beat, or was paused during one. */
@@ -43,7 +43,7 @@ export interface AutoState {
   /** The next wait that is worth skipping. Undefined if there is none. */
   readonly wait?:
     | {
-        readonly type: WaitType
+        readonly type: SkippedWaitType
         /** When the wait ends. Undefined if that is unknown, as in a lesson, whose goals end a skip. */
         readonly until: number | undefined
         /** `offered` means that Auto skips the wait only if the user asks for it. */

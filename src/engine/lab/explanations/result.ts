@@ -6,7 +6,7 @@ import type { Source, Wait } from '../diagnosis/diagnosis'
 import type { Effect, Happening } from './effect'
 
 /** What a place of the narrator shows: a headline, and the sentences that follow it. */
-export interface Line {
+export interface NarratorLine {
   readonly text: string
   readonly detail: string
   /** The statements for which the line has no room. */
@@ -14,7 +14,7 @@ export interface Line {
 }
 
 /** What the narrator's first place shows: a headline, and at most one more sentence. */
-export type Lead = Omit<Line, 'more'>
+export type ResultLine = Omit<NarratorLine, 'more'>
 
 /** What the headline of a result says. */
 export type OutcomeType =
@@ -56,7 +56,7 @@ export interface SpentWait extends NamedWait {
 }
 
 /** The narrator's second place: what is wrong now. `more` has the other causes. */
-export interface Problem extends Line {
+export interface ProblemLine extends NarratorLine {
   /** `bad` if it is stuck because of the latest action. */
   readonly tone: 'warn' | 'bad'
   /** The field at which the cause begins. Undefined if it has none. */
@@ -72,14 +72,14 @@ export type Mention = 'implied' | 'named' | 'counted'
  * Actions that overlap share one report, which is worded from one diagnosis. Its own text is the
  * whole account of the action, and of what Kubernetes has done about it.
  */
-export interface ActionReport extends Omit<Line, 'more'> {
-  readonly lead: Lead
+export interface ActionReport extends Omit<NarratorLine, 'more'> {
+  readonly lead: ResultLine
   /** Identifies what each part states, apart from its counts and times. Empty if the part is. */
   readonly topics: Readonly<Record<'headline' | 'detail' | 'problem', string>>
   /** The sentences of the account that the lead leaves out. */
   readonly rest: string
   /** Undefined while all is well, and during an ordinary start. */
-  readonly problem?: Problem | undefined
+  readonly problem?: ProblemLine | undefined
   /** The duration in the headline. Undefined if it has none. */
   readonly micros?: Micros | undefined
   /** The waits that the account names. */
@@ -132,7 +132,7 @@ export const sentencesOf = (text: string): readonly string[] =>
 export const endOfLine = '\n'
 
 /** Fills a line with whole sentences, in their order. A statement that doesn't fit whole is listed. */
-export function fitLine(statements: readonly (string | false | undefined)[]): Line {
+export function fitLine(statements: readonly (string | false | undefined)[]): NarratorLine {
   const shown: string[] = []
   const more: string[] = []
   const add = (sentence: string) => {

@@ -121,11 +121,11 @@ export interface StepDetails {
   /** The user that the request ran as, if the authorizer refused it. */
   readonly forbiddenUser?: TracedUser
   /** What the row was inferred from. Undefined for a recorded step. */
-  readonly evidence?: readonly Evidence[]
+  readonly evidence?: readonly StepEvidence[]
 }
 
 /** A trace that a step left in a real cluster. */
-export interface Evidence {
+export interface StepEvidence {
   /** Where the trace is: `Event Scheduled from default-scheduler`, `Owner reference`. */
   readonly source: string
   readonly text: string

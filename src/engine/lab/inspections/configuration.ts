@@ -13,7 +13,7 @@ export interface ConfigurationInspection {
   /** The latest run of each container that has started. */
   readonly containers: readonly ContainerConfiguration[]
   /** Undefined unless a running kubelet has the pod. */
-  readonly kubelet?: KubeletConfiguration
+  readonly kubelet?: InspectedKubelet
 }
 
 export interface ContainerConfiguration {
@@ -34,7 +34,7 @@ export interface ConfigMount {
   readonly directories: readonly string[]
 }
 
-export interface KubeletConfiguration {
+export interface InspectedKubelet {
   /** When the kubelet next rewrites the pod's files. Undefined while they match its copies. */
   readonly refreshAt?: number
   /** The node's copies of the ConfigMaps and Secrets that the pod refers to. */

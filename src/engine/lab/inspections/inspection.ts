@@ -232,7 +232,7 @@ export interface PodInspection {
   readonly machine?: string
   readonly containers: readonly ContainerInspection[]
   /** The active scheduler's last decision about the pod. */
-  readonly decision?: SchedulingDecision
+  readonly decision?: InspectedDecision
   /** True if the pod is known to have been created with a `nodeName`. */
   readonly isPreassigned?: boolean
 }
@@ -323,7 +323,7 @@ export interface ProbeInspection {
   }
 }
 
-export interface SchedulingDecision {
+export interface InspectedDecision {
   /** The type of NodeResourcesFit's `scoringStrategy`. Undefined if none is configured. */
   readonly scoringStrategy?: string
   /** The machine of the scheduler that decided. */

@@ -4,14 +4,14 @@ import { plan } from '../../api/cel/interpreter'
 import { overloadsOf, typeNamed } from '../../api/cel/library/library'
 import { define, type Overload } from '../../api/cel/library/overload'
 import { constantError } from '../../api/cel/literal-checks'
-import { CostLimitExceeded, Meter } from '../../api/cel/meter'
+import { CostLimitExceeded, CostMeter } from '../../api/cel/meter'
 import { type Expr, type ExprOf, Issue, qualifiedName } from '../../api/cel/syntax/ast'
 import { parse } from '../../api/cel/syntax/parser'
 import { type CelType, DYN, formatType } from '../../api/cel/types'
 import { ErrorValue, fail, typeNameOf } from '../../api/cel/values'
 import type { CheckStatus } from '../lessons/lesson-step'
 import { type CheckSources, convenienceFunctions, sourceFunctions } from './functions'
-import { type CheckResult, History, historyFunctions } from './history'
+import { type CheckResult, CheckHistory, historyFunctions } from './history'
 import { queries } from './queries'
 import { validateField, validateNames } from './validate-names'
 
@@ -74,7 +74,7 @@ class MacroChecker extends Checker {
     const argument = compileOrThrow(call.args[0]!, this.#sources, hint)
     const error = name === 'atStart' ? undefined : typeError(argument)
     if (error) throw new Issue(error, call.at)
-    const history = this.#sources.track(key, new History(name, argument))
+    const history = this.#sources.track(key, new CheckHistory(name, argument))
     const reader = `@${name}${call.at}`
     const result = name === 'atStart' ? 'dyn' : 'bool'
     this.#functions.push(define(`${reader}() ${result}`, () => history.read()))
@@ -114,7 +114,7 @@ function compileOrThrow(expr: Expr, sources: CheckSources, hint = ''): CompiledC
     evaluate() {
       try {
         return {
-          value: evaluator({ activation: () => sources.lab(), meter: new Meter(), locals: [] }),
+          value: evaluator({ activation: () => sources.lab(), meter: new CostMeter(), locals: [] }),
         }
       } catch (error) {
         if (error instanceof ErrorValue || error instanceof CostLimitExceeded) {

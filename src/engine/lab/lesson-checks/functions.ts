@@ -1,10 +1,10 @@
 // The functions that a lesson's checks have in addition to those of Kubernetes' CEL.
 import { fromJson, toJson } from '../../api/cel/json-values'
 import { define, type Overload, READS_STRING } from '../../api/cel/library/overload'
-import type { Meter } from '../../api/cel/meter'
+import type { CostMeter } from '../../api/cel/meter'
 import { type Boxed, boxBytes, fail, type Value } from '../../api/cel/values'
 import { decodeBase64, encodeBase64 } from '../../std/base64'
-import type { History } from './history'
+import type { CheckHistory } from './history'
 import { type QueryName, queries } from './queries'
 import { splitWords } from './words'
 
@@ -17,9 +17,9 @@ interface CommandRun {
 /** What a check reads. A method throws an `ErrorValue` to fail the check. */
 export interface CheckSources {
   /** Calls one of `queries`. Charges the meter for what it reads. */
-  query(name: QueryName, args: readonly string[], meter: Meter): Value
+  query(name: QueryName, args: readonly string[], meter: CostMeter): Value
   /** Begins to sample a history. Returns the earlier one instead, if one has the same key. */
-  track(key: string, history: History): History
+  track(key: string, history: CheckHistory): CheckHistory
   /** Returns the step's latest finished command that begins so. Undefined if there is none. */
   ran(words: readonly string[]): CommandRun | undefined
   lab(): Value

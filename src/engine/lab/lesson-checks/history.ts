@@ -13,7 +13,7 @@ interface TrackedExpression {
 }
 
 /** The result of one call of a history function, over all samples so far. */
-export class History {
+export class CheckHistory {
   readonly name: HistoryFunction
   readonly expression: TrackedExpression
   /** Undefined until the first sample. */

@@ -5,7 +5,7 @@ import { parseAddress } from '../../api/networking/address-range'
 import { isPort } from '../../std/ports'
 import { type GetArguments, parseFlags, parseGetArguments } from './get-arguments'
 
-export interface Query {
+export interface CheckQuery {
   /** The parameter types of each overload. A `dyn` argument is passed on as JSON. */
   readonly overloads: readonly string[]
   readonly result: string
@@ -81,11 +81,11 @@ const declarations = {
     parsers: [parseNamespaced],
     fields: 'revision status chart version values',
   },
-} satisfies { readonly [name: string]: Query }
+} satisfies { readonly [name: string]: CheckQuery }
 
 export type QueryName = keyof typeof declarations
 
-export const queries: ReadonlyMap<string, Query> = new Map(Object.entries(declarations))
+export const queries: ReadonlyMap<string, CheckQuery> = new Map(Object.entries(declarations))
 
 interface AccessArguments {
   readonly verb: string

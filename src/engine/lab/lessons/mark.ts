@@ -81,7 +81,7 @@ export interface CloseUpParts {
 }
 
 /** The part of a picture that a line of a manifest controls. `explain/references/field-pictures.ts` has them all. */
-export interface Mark<Part extends string = string> {
+export interface PicturePart<Part extends string = string> {
   /** Usually the field's own name, such as `targetPort`. */
   readonly part: Part
   /** Undefined unless the field is a container's. */

@@ -1,6 +1,6 @@
 // What the stage should show: the value of a lesson's `### Show`.
 import type { MachineState } from '../state'
-import type { CloseUpParts, Mark, WiresPart } from './mark'
+import type { CloseUpParts, PicturePart, WiresPart } from './mark'
 
 /** The components in the order of the stage and the menus. `runtime` is the container runtime. */
 export const componentIds = [
@@ -57,7 +57,7 @@ interface CloseUpOfKind<Kind extends keyof CloseUpParts> {
   /** The machine whose component is opened. Undefined lets the close-up choose. */
   readonly machine?: string
   /** A field of `objects`. Undefined if nothing is marked. */
-  readonly mark?: Mark<CloseUpParts[Kind]>
+  readonly mark?: PicturePart<CloseUpParts[Kind]>
 }
 
 export type CloseUp<Kind extends keyof CloseUpParts = keyof CloseUpParts> = {
@@ -67,7 +67,7 @@ export type CloseUp<Kind extends keyof CloseUpParts = keyof CloseUpParts> = {
 /** A rule of an Ingress, a route or a NetworkPolicy, whose wires App marks. */
 export interface RuleMark {
   readonly objects: ObjectsTarget
-  readonly mark: Mark<WiresPart>
+  readonly mark: PicturePart<WiresPart>
 }
 
 /** A line of a lesson's file, which the editor marks. */

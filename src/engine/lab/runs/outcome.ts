@@ -6,7 +6,7 @@ import type { LinkState } from '../state'
  * The end result of the user's actions, in terms that don't depend on the engine. It holds only
  * what the user wrote or did, never a status. A later version compares its replay with it.
  */
-export interface Outcome {
+export interface RunOutcome {
   /** The objects that the user created, as manifests. */
   readonly objects: readonly KubeObject[]
   /**

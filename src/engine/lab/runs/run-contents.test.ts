@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import type { Input, RecordedRun } from './run'
+import type { RunInput, RecordedRun } from './run'
 import { commandsIn, filesIn, secretsIn } from './run-contents'
 
 const sample = (name: string): RecordedRun =>
@@ -13,13 +13,13 @@ it("lists the files that Apply, the terminal and a chart put into a run, and a r
 })
 
 it('reads typed lines and the commands of buttons', () => {
-  const said = (connection: number, bytes: string): Input => ({
+  const said = (connection: number, bytes: string): RunInput => ({
     at: 1,
     connection,
     said: { type: 'bytes', channel: 0, bytes },
   })
   const command = ['kubectl', 'delete', 'pod', 'a b']
-  const inputs: readonly Input[] = [
+  const inputs: readonly RunInput[] = [
     said(1, 'oops\x03lx'),
     said(2, 'pwd\r\r'),
     said(1, '\x7fs\x1b[A\r'),

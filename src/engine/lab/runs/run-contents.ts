@@ -3,13 +3,13 @@
 import { textOf } from '../../std/bytes'
 import { formatCommandLine } from '../../std/command-line'
 import type { ProgramBody } from '../lab'
-import type { Input, RecordedRun } from './run'
+import type { RunInput, RecordedRun } from './run'
 import { blankUnreadTexts } from './unread-texts'
 
 const sortedSet = (names: readonly string[]): readonly string[] => [...new Set(names)].sort()
 
 /** The files that an input writes to the user's computer, each as its path and its text. */
-export function filesWrittenBy(input: Input): readonly (readonly [string, string])[] {
+export function filesWrittenBy(input: RunInput): readonly (readonly [string, string])[] {
   if ('open' in input)
     return Object.entries((input.open.body as ProgramBody | undefined)?.files ?? {})
   if (!('command' in input)) return []
@@ -20,7 +20,7 @@ export function filesWrittenBy(input: Input): readonly (readonly [string, string
 }
 
 /** The tabs that the editor's Build button sent. The command doesn't have the Dockerfile's name. */
-function filesBuiltBy(input: Input): readonly string[] {
+function filesBuiltBy(input: RunInput): readonly string[] {
   if (!('command' in input) || input.command.type !== 'buildImage') return []
   return ['Dockerfile', ...Object.keys(input.command.files ?? {})]
 }

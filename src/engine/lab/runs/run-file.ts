@@ -12,7 +12,7 @@ import { parseSpec } from '../spec/parse-spec'
 import type { Build } from './build'
 import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'
-import type { Input, RecordedRun } from './run'
+import type { RunInput, RecordedRun } from './run'
 import { blankUnreadTexts } from './unread-texts'
 
 /** A run as it is stored in a file or a link, with the build that recorded it. */
@@ -145,6 +145,6 @@ export function parseRunValue(value: unknown, engine?: string): ParsedRun {
   const run = rest as unknown as RunFile
   return {
     ok: true,
-    run: { ...run, objects: run.objects ?? [], spec: spec.spec, inputs: inputs as Input[] },
+    run: { ...run, objects: run.objects ?? [], spec: spec.spec, inputs: inputs as RunInput[] },
   }
 }

@@ -5,7 +5,7 @@ import type { Micros } from '../../sim/time'
 import type { LabCommand } from '../commands/commands'
 import type { StepChecks } from '../lessons/lesson-step'
 import type { ClusterSpec } from '../spec/spec'
-import type { Outcome, Pending } from './outcome'
+import type { RunOutcome, Pending } from './outcome'
 
 /**
  * An external input to a cluster: an API request, a lab command or terminal input. Read-only
@@ -32,7 +32,7 @@ export type UntimedInput =
   | { readonly connection: number; readonly said: ConnectionInput }
 
 /** An entry of a run's journal: an input and the virtual time at which it happened. */
-export type Input = UntimedInput & {
+export type RunInput = UntimedInput & {
   readonly at: Micros
   /**
    * Counts of the cluster's unfinished work at the time of the input. Undefined if there was none,
@@ -51,15 +51,15 @@ export type Input = UntimedInput & {
 export type DrawnValues = { readonly [value: string]: readonly string[] }
 
 /** What a learner did after a lesson's `Start`. The outcome is compared, and never restored. */
-export interface Attempt extends Outcome {
+export interface Attempt extends RunOutcome {
   /** Valid inputs, of which the first begins a step. */
-  readonly inputs: readonly Input[]
+  readonly inputs: readonly RunInput[]
   readonly time: Micros
 }
 
 /** A cluster's history, from which it can be replayed. */
 export interface RunHistory {
-  readonly inputs: readonly Input[]
+  readonly inputs: readonly RunInput[]
   /** The virtual time at which the history ends, including all events at that time. */
   readonly time: Micros
   /**
@@ -73,7 +73,7 @@ export interface RunHistory {
  * The state that a replay must reach when its inputs come from another engine, or when some of them
  * were dropped.
  */
-export interface RestoreTarget extends Outcome {
+export interface RestoreTarget extends RunOutcome {
   /**
    * Text from the page whose generated object names must also be mapped to the restored cluster:
    * the note from a shared link, and the key of the selected object.
@@ -85,7 +85,7 @@ export interface RestoreTarget extends Outcome {
  * Everything that determines a run, together with its outcome. Replaying it on the same engine
  * produces the same trace.
  */
-export interface RecordedRun extends RunHistory, Outcome {
+export interface RecordedRun extends RunHistory, RunOutcome {
   readonly spec: ClusterSpec
   readonly traceHash: string
 }

@@ -1,7 +1,7 @@
 // The page copies every open tab into a run before a command. This module takes the texts that
 // nothing has read out again, so that they don't leave the browser.
 import { bytesOf } from '../../std/bytes'
-import type { Input, RecordedRun } from './run'
+import type { RunInput, RecordedRun } from './run'
 
 /**
  * Replaces the run's unread texts with spaces, except for `sharedTexts`. Every input stays, and
@@ -14,7 +14,7 @@ export function blankUnreadTexts<T extends RecordedRun>(
   if (!run.state?.unread) return run
   const { unread, ...state } = run.state
   const positions = new Set(unread.inputs)
-  const blank = (input: Input): Input => {
+  const blank = (input: RunInput): RunInput => {
     if (!('command' in input) || input.command.type !== 'writeFile') return input
     const { text } = input.command
     if (sharedTexts.includes(text)) return input

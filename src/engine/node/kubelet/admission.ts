@@ -10,7 +10,7 @@ import {
 } from '../../api/workloads/pod-total'
 import { tolerates } from '../../api/workloads/toleration'
 
-export interface Rejection {
+export interface AdmitRejection {
   readonly reason: string
   readonly message: string
 }
@@ -66,7 +66,7 @@ export function admitPod(
   pod: Pod,
   footprint: Footprint,
   otherPods: readonly OtherPod[],
-): Rejection | undefined {
+): AdmitRejection | undefined {
   if (pod.spec?.os && pod.spec.os.name !== 'linux') {
     const message = "Failed to admit pod as the OS field doesn't match node OS"
     return { reason: 'PodOSNotSupported', message }
@@ -95,7 +95,7 @@ function checkRequests(
   available: Requests,
   requested: Requests,
   others: readonly Footprint[],
-): Rejection | undefined {
+): AdmitRejection | undefined {
   const used = others.reduce((sum, other) => add(sum, other.requests), zero)
   const checks = [
     ['cpu', requested.milliCpu, used.milliCpu, available.milliCpu],
@@ -117,7 +117,7 @@ export function checkResize(
   allocatable: ResourceList,
   { requests }: Footprint,
   otherPods: readonly OtherPod[],
-): Rejection | undefined {
+): AdmitRejection | undefined {
   const available = requestsOf(wholeAmountsOf(allocatable))
   for (const [name, field] of [
     ['memory', 'memory'],
@@ -143,7 +143,7 @@ function checkPredicates(
   node: Node,
   pod: Pod,
   portsAreFree: () => boolean = () => true,
-): Rejection | undefined {
+): AdmitRejection | undefined {
   if (!matchesNodeAffinity(node, pod.spec)) {
     return predicateFailure('NodeAffinity', "node(s) didn't match Pod's node affinity/selector")
   }
@@ -160,7 +160,7 @@ function checkPredicates(
   return predicateFailure('TaintToleration', "node(s) had taints that the pod didn't tolerate")
 }
 
-const predicateFailure = (predicate: string, reason: string): Rejection => ({
+const predicateFailure = (predicate: string, reason: string): AdmitRejection => ({
   reason: predicate,
   message: `Predicate ${predicate} failed: ${reason}`,
 })
@@ -170,7 +170,7 @@ function insufficientResource(
   requested: number,
   used: number,
   capacity: number,
-): Rejection {
+): AdmitRejection {
   const numbers = `requested: ${requested}, used: ${used}, capacity: ${capacity}`
   return {
     reason: `OutOf${name}`,

@@ -3,9 +3,9 @@ import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { withAmountsOf } from '../../api/workloads/pod-resize'
 import { explain } from '../../client/decisions'
 import type { EventRecorder } from '../../client/event-recorder'
-import { type Cause, mergeCauses } from '../../sim/causes'
+import { type EventCause, mergeCauses } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
-import { checkResize, footprintOf, type OtherPod, type Rejection } from './admission'
+import { checkResize, footprintOf, type OtherPod, type AdmitRejection } from './admission'
 import { reportedContainer } from './lost-container'
 import { containerNamed, containersOf, initContainersOf } from './pod-view'
 
@@ -21,7 +21,7 @@ export interface ResizablePod extends OtherPod {
 
 /** The state behind a pod's conditions `PodResizePending` and `PodResizeInProgress`. */
 export interface ResizeStatus {
-  readonly pending?: (Rejection & { readonly generation: number }) | undefined
+  readonly pending?: (AdmitRejection & { readonly generation: number }) | undefined
   /** `error` is why the allocated resources couldn't be applied to the containers. */
   readonly inProgress?: { readonly generation: number; readonly error?: string } | undefined
 }
@@ -30,7 +30,7 @@ interface PendingResize {
   readonly worker: ResizablePod
   readonly desired: Pod
   /** The write that asked for the resize. */
-  readonly cause: Cause
+  readonly cause: EventCause
 }
 
 interface AllocationHost {

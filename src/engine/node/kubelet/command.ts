@@ -4,7 +4,7 @@
 import { ignoredOptions } from '../../api/machinery/not-simulated'
 import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import { formatTime } from '../../api/machinery/time'
-import { type FileContent, loadCertificates, type OpenFile } from '../../api/pki/files'
+import { type FileContent, loadCertificates, type PkiFileReader } from '../../api/pki/files'
 import { type KubeconfigFields, loadKubeconfig } from '../../api/pki/kubeconfig'
 import {
   kubeletKubeconfigPath,
@@ -44,7 +44,7 @@ type FileOptions = Pick<
 export type CommandOptions = Omit<KubeletOptions, keyof FileOptions>
 
 /** The kubelet's parsed flags. A path is undefined if its flag is absent. */
-export interface CommandLine extends Pick<KubeletOptions, 'cloudProvider' | 'labels'> {
+export interface KubeletFlags extends Pick<KubeletOptions, 'cloudProvider' | 'labels'> {
   readonly configPath: string | undefined
   readonly kubeconfigPath: string | undefined
   readonly bootstrapPath: string | undefined
@@ -55,9 +55,9 @@ export interface CommandLine extends Pick<KubeletOptions, 'cloudProvider' | 'lab
 }
 
 /** What the kubelet finds on its machine when systemd starts it. */
-export interface Installation {
+export interface KubeletInstallation {
   /** The parsed flags, or the error for an invalid one. */
-  readonly commandLine: CommandLine | string
+  readonly commandLine: KubeletFlags | string
   readonly runtime: Pick<Cri, 'process' | 'socket'>
   /** Returns the files of a machine whose disk is untouched, which saves building the file system. */
   files(): ReadonlyMap<string, FileContent>
@@ -69,7 +69,7 @@ export interface Installation {
  */
 export function kubeletCommand(
   options: CommandOptions,
-  { commandLine, runtime, files: installed }: Installation,
+  { commandLine, runtime, files: installed }: KubeletInstallation,
 ): ProcessFactory {
   return (env) => {
     const fail = (
@@ -118,11 +118,11 @@ function summarize(error: string): string {
 }
 
 const openIn =
-  (files: ReadonlyMap<string, FileContent>): OpenFile =>
+  (files: ReadonlyMap<string, FileContent>): PkiFileReader =>
   (path) =>
     files.get(path)
 
-function loadOptions(env: ProcessEnv, open: OpenFile, flags: CommandLine): FileOptions | string {
+function loadOptions(env: ProcessEnv, open: PkiFileReader, flags: KubeletFlags): FileOptions | string {
   const given = loadConfiguration(env, open, flags)
   if (typeof given === 'string') return given
   const cpuCount = quantityValue(mustQuantity(env.host.size?.cpu ?? 1))
@@ -155,8 +155,8 @@ function loadOptions(env: ProcessEnv, open: OpenFile, flags: CommandLine): FileO
 
 function loadConfiguration(
   env: ProcessEnv,
-  open: OpenFile,
-  { configPath: path, override, unsimulated }: CommandLine,
+  open: PkiFileReader,
+  { configPath: path, override, unsimulated }: KubeletFlags,
 ): KubeletConfiguration | string {
   const file = path === undefined ? undefined : open(path)
   const withoutFile =
@@ -184,8 +184,8 @@ function loadConfiguration(
 /** Loads kubelet.conf if its certificate is still valid, and the bootstrap kubeconfig otherwise. */
 function loadClientConfig(
   env: ProcessEnv,
-  open: OpenFile,
-  { kubeconfigPath: path, bootstrapPath }: CommandLine,
+  open: PkiFileReader,
+  { kubeconfigPath: path, bootstrapPath }: KubeletFlags,
 ): KubeconfigFields | string {
   if (!path)
     return recordComponentGap(

@@ -7,7 +7,7 @@ import { containerEnv, expandEnvReferences } from './containers/container-config
 import { nextAttempt } from './lost-container'
 import { computePodActions } from './pod-actions'
 import { podStatus } from './pod-status'
-import type { PodView } from './pod-view'
+import type { KubeletPod } from './pod-view'
 import { statusPatch } from './status-manager'
 
 const sandbox: SandboxStatus = {
@@ -64,7 +64,7 @@ function containers(text: string): ContainerStatus[] {
     })
 }
 
-function view(restartPolicy: string, names: string, runtimeText: string, ready = true): PodView {
+function view(restartPolicy: string, names: string, runtimeText: string, ready = true): KubeletPod {
   const inits: Container[] = []
   const mains: Container[] = []
   for (const name of names.split(' ')) {

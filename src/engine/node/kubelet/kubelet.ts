@@ -6,8 +6,8 @@ import { NODES, PODS, SERVICES } from '../../api/resources'
 import { recoveryCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { Informer } from '../../client/informer'
-import { type Cause, mergeCauses } from '../../sim/causes'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { type EventCause, mergeCauses } from '../../sim/causes'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type ShutdownInhibitor, shutdownInhibitorName } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
@@ -79,7 +79,7 @@ const podCidrsOf = (node: Node | undefined): string | undefined =>
  * The kubelet's `syncLoop`, written as event handlers: passes pod updates from the API server and
  * from static pod manifests, and PLEG events, to one pod worker per pod.
  */
-export class Kubelet implements Process, ShutdownInhibitor {
+export class Kubelet implements MachineProcess, ShutdownInhibitor {
   readonly watchlist = new PodWatchlist()
   readonly #env: ProcessEnv
   readonly #options: KubeletOptions
@@ -339,7 +339,7 @@ export class Kubelet implements Process, ShutdownInhibitor {
    */
   #watchManifests(): void {
     const { causes } = this.#env
-    const writerCause = new Future<Cause>()
+    const writerCause = new Future<EventCause>()
     this.#manifests.nextChange.addWaiter(
       whileRunning(this.#env, () => writerCause.resolve(causes.current)),
     )

@@ -1,4 +1,4 @@
-import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
+import { type EventCause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 
@@ -17,7 +17,7 @@ export class Pleg {
    */
   readonly #offset: Micros
   /** The causes of the changes since the last relist, latest first, by pod UID. */
-  readonly #changed = new Map<string, Cause>()
+  readonly #changed = new Map<string, EventCause>()
 
   constructor(env: ProcessEnv, onChange: (podUid: string) => void) {
     this.#env = env

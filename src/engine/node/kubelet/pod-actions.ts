@@ -6,7 +6,7 @@ import {
   initContainersOf,
   isSidecar,
   latestContainer,
-  type PodView,
+  type KubeletPod,
   restartPolicyOf,
   restartsAfter,
   restartsAfterKill,
@@ -46,7 +46,7 @@ const noActions: PodActions = { createSandbox: undefined, killPod: false, kill: 
  * containers in order (a sidecar only needs to have started), then the main containers. Containers
  * that failed a probe are killed, and exited containers restart according to the restart policy.
  */
-export function computePodActions(view: PodView): PodActions {
+export function computePodActions(view: KubeletPod): PodActions {
   const sandbox = sandboxOf(view.runtime)
   if (!sandbox?.ready) return planWithoutSandbox(view, sandbox)
   if (hasFailedInit(view) || isFinished(view)) return { ...noActions, killPod: true }
@@ -61,7 +61,7 @@ export function computePodActions(view: PodView): PodActions {
   return plan
 }
 
-function planWithoutSandbox(view: PodView, last: SandboxStatus | undefined): PodActions {
+function planWithoutSandbox(view: KubeletPod, last: SandboxStatus | undefined): PodActions {
   const { pod } = view
   if (isFinished(view) || hasFailedInit(view)) return { ...noActions, killPod: last !== undefined }
   if (last && restartPolicyOf(pod) === 'Never' && anyStarted(view)) {
@@ -71,12 +71,12 @@ function planWithoutSandbox(view: PodView, last: SandboxStatus | undefined): Pod
   return { createSandbox, killPod: false, kill: [], start: [] }
 }
 
-function anyStarted(view: PodView): boolean {
+function anyStarted(view: KubeletPod): boolean {
   return containersOf(view.pod).some((c) => latestContainer(view.runtime, c.name) !== undefined)
 }
 
 /** Whether all main containers have exited and none will restart. */
-export function isFinished(view: PodView): boolean {
+export function isFinished(view: KubeletPod): boolean {
   const containers = containersOf(view.pod)
   return containers.every((container) => {
     const status = latestContainer(view.runtime, container.name)
@@ -85,7 +85,7 @@ export function isFinished(view: PodView): boolean {
 }
 
 /** Whether an init container has failed and will not be restarted. */
-function hasFailedInit(view: PodView): boolean {
+function hasFailedInit(view: KubeletPod): boolean {
   return initContainersOf(view.pod).some((container) => {
     if (isSidecar(container)) return false
     const status = latestContainer(view.runtime, container.name)
@@ -102,7 +102,7 @@ interface Plan extends PodActions {
 /**
  * Adds the actions for init containers to the plan. Returns true if the main containers may run.
  */
-function planInit(view: PodView, sandbox: SandboxStatus, plan: Plan): boolean {
+function planInit(view: KubeletPod, sandbox: SandboxStatus, plan: Plan): boolean {
   const { runtime } = view
   const hasMainStarted = containersOf(view.pod).some(
     (c) => latestContainer(runtime, c.name, sandbox.id) !== undefined,
@@ -128,7 +128,7 @@ function planInit(view: PodView, sandbox: SandboxStatus, plan: Plan): boolean {
   return true
 }
 
-function planMain(view: PodView, sandbox: SandboxStatus, container: Container, plan: Plan): void {
+function planMain(view: KubeletPod, sandbox: SandboxStatus, container: Container, plan: Plan): void {
   const status = latestContainer(view.runtime, container.name)
   if (status?.sandboxId === sandbox.id && status.state === 'running') {
     planKill(view, container, status, plan)
@@ -142,7 +142,7 @@ function planMain(view: PodView, sandbox: SandboxStatus, container: Container, p
  * Plans to kill a running container that has changed or failed a probe. The same sync starts it
  * again, so its exit code doesn't matter. A changed container restarts under any restart policy.
  */
-function planKill(view: PodView, container: Container, status: ContainerStatus, plan: Plan): void {
+function planKill(view: KubeletPod, container: Container, status: ContainerStatus, plan: Plan): void {
   const kill = (cause: ContainerKill['cause'], reason: string, restarts: boolean) => {
     plan.kill.push({ container, status, cause, message: `Container ${container.name} ${reason}` })
     if (restarts) plan.start.push(container)

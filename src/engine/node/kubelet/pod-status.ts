@@ -31,7 +31,7 @@ import {
   initContainersOf,
   isSidecar,
   latestContainer,
-  type PodView,
+  type KubeletPod,
   previousContainer,
   restartsAfter,
   sandboxOf,
@@ -84,7 +84,7 @@ export const rejectionPrefix = 'Pod was rejected: '
  * Returns the status that the kubelet reports for a pod: its `generateAPIPodStatus`. Fields that
  * other components own are undefined.
  */
-export function podStatus(view: PodView, context: StatusContext): PodStatus {
+export function podStatus(view: KubeletPod, context: StatusContext): PodStatus {
   const { pod } = view
   const initContainerStatuses = initContainersOf(pod).map((c) =>
     containerStatus(view, c, true, context),
@@ -144,7 +144,7 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
  * Undefined if it has none.
  */
 function ephemeralStatuses(
-  view: PodView,
+  view: KubeletPod,
   context: StatusContext,
 ): readonly ApiContainerStatus[] | undefined {
   const containers = ephemeralContainersOf(view.pod)
@@ -156,7 +156,7 @@ function ephemeralStatuses(
 }
 
 function containerStatus(
-  view: PodView,
+  view: KubeletPod,
   container: Container,
   init: boolean,
   context: StatusContext,
@@ -282,7 +282,7 @@ function containerState(status: ContainerStatus, message: string, runtime: strin
 
 /** Computes a pod's phase from its container statuses. The kubelet's `getPhase`. */
 function phaseOf(
-  view: PodView,
+  view: KubeletPod,
   inits: readonly ApiContainerStatus[],
   mains: readonly ApiContainerStatus[],
   terminal: boolean,
@@ -353,7 +353,7 @@ interface ConditionValue {
 const conditionTrue: ConditionValue = { status: 'True' }
 
 function conditionsOf(
-  view: PodView,
+  view: KubeletPod,
   phase: string | undefined,
   inits: readonly ApiContainerStatus[],
   mains: readonly ApiContainerStatus[],
@@ -417,7 +417,7 @@ function resizeConditions(
   return conditions
 }
 
-function restartingValue(view: PodView): ConditionValue {
+function restartingValue(view: KubeletPod): ConditionValue {
   if (!shouldRestartAll(view)) return { status: 'False' }
   const message = 'container exited with restart policy rule'
   return { status: 'True', reason: 'RestartAllContainersStarted', message }
@@ -440,7 +440,7 @@ function conditionOf(
 }
 
 function initializedValue(
-  view: PodView,
+  view: KubeletPod,
   phase: string | undefined,
   inits: readonly ApiContainerStatus[],
   mains: readonly ApiContainerStatus[],
@@ -463,7 +463,7 @@ function initializedValue(
 }
 
 function containersReadyValue(
-  view: PodView,
+  view: KubeletPod,
   phase: string | undefined,
   inits: readonly ApiContainerStatus[],
   mains: readonly ApiContainerStatus[],
@@ -485,7 +485,7 @@ function containersReadyValue(
   }
 }
 
-function applyReadinessGates(view: PodView, containersReady: ConditionValue): ConditionValue {
+function applyReadinessGates(view: KubeletPod, containersReady: ConditionValue): ConditionValue {
   if (containersReady.status === 'False') return containersReady
   const { spec, status } = view.pod
   if (!spec?.readinessGates) return conditionTrue

@@ -1,7 +1,7 @@
 // Adds the kubelet's actions on pods to the cause record.
 import type { Container, Pod } from '../../api/generated/core-v1'
 import { type ActionVerb, type ContainerDetail, stepObject } from '../../client/causes'
-import type { Cause, StepKey } from '../../sim/causes'
+import type { EventCause, StepKey } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import type { WaitingReason } from './pod-view'
 
@@ -20,7 +20,7 @@ export interface PodAction {
 }
 
 /** Records an action of the kubelet, and returns it as the cause of whatever follows from it. */
-export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): Cause {
+export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): EventCause {
   const { verb, text, container, reason, error, isThrottled, backOffMicros, keys } = action
   const detail: ContainerDetail = {
     container: container?.name ?? '',

@@ -27,7 +27,7 @@ export interface WaitingReason {
  * A read-only view of one pod on this node: the input of the pure functions that compute its
  * actions and status.
  */
-export interface PodView {
+export interface KubeletPod {
   readonly pod: Pod
   readonly runtime: PodRuntimeStatus
   readonly probe: (containerId: string) => ProbeState

@@ -1,6 +1,6 @@
 import type { Container, Pod, PodStatus } from '../../api/generated/core-v1'
 import { parseTime } from '../../api/machinery/time'
-import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
+import { type EventCause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Timer } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -24,7 +24,7 @@ import {
   containersOf,
   initContainersOf,
   latestContainer,
-  type PodView,
+  type KubeletPod,
   sandboxOf,
   type WaitingReason,
 } from './pod-view'
@@ -52,7 +52,7 @@ interface Termination {
   graceSeconds: number
   /** Whether the Pod object was already removed from the API server when termination started. */
   readonly orphan: boolean
-  readonly cause: Cause
+  readonly cause: EventCause
 }
 
 /**
@@ -491,7 +491,7 @@ export class PodWorker {
     return cri.pod(this.uid).containers.filter((status) => status.state === 'running')
   }
 
-  #view(cri: Cri): PodView {
+  #view(cri: Cri): KubeletPod {
     return {
       pod: this.#pod,
       runtime: cri.pod(this.uid),

@@ -6,7 +6,7 @@ import type {
   PodStatus,
 } from '../../api/generated/core-v1'
 import { findRestartRule, restartAllContainers } from '../../api/workloads/container-restart'
-import { containersOf, initContainersOf, latestContainer, type PodView } from './pod-view'
+import { containersOf, initContainersOf, latestContainer, type KubeletPod } from './pod-view'
 
 /**
  * The waiting and termination reason of a container that was removed by a `RestartAllContainers`
@@ -17,7 +17,7 @@ export const restartingCondition = 'AllContainersRestarting'
 
 const message = 'The container is removed because RestartAllContainers in place'
 
-const everyContainer = ({ pod }: PodView): readonly Container[] => [
+const everyContainer = ({ pod }: KubeletPod): readonly Container[] => [
   ...initContainersOf(pod),
   ...containersOf(pod),
 ]
@@ -26,7 +26,7 @@ const everyContainer = ({ pod }: PodView): readonly Container[] => [
  * Whether a container has exited with a code that matches a `RestartAllContainers` rule, and has
  * not been removed yet.
  */
-export function shouldRestartAll(view: PodView): boolean {
+export function shouldRestartAll(view: KubeletPod): boolean {
   if (view.pod.metadata.deletionTimestamp !== undefined) return false
   return everyContainer(view).some((container) => {
     if (!container.restartPolicyRules) return false

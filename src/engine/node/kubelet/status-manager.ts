@@ -3,7 +3,7 @@ import { PODS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { ApiError, Result } from '../../client/request'
 import { isNotFound } from '../../client/result'
-import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
+import { type EventCause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -20,7 +20,7 @@ interface Entry {
   remove: boolean
   isWriting: boolean
   /** The causes of the statuses that were set during the write in progress, latest first. */
-  cause: Cause
+  cause: EventCause
 }
 
 /**

@@ -1,7 +1,7 @@
 // The sysctls that pods may set: `patternAllowlist` in pkg/kubelet/sysctl.
 import type { Pod } from '../../api/generated/core-v1'
 import { isSafeSysctl } from '../../api/workloads/sysctls'
-import type { Rejection } from './admission'
+import type { AdmitRejection } from './admission'
 
 const namespaced =
   /^(net\.|fs\.mqueue\.|kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)$)/
@@ -16,7 +16,7 @@ export function validateSysctlPatterns(patterns: readonly string[]): string | un
 }
 
 /** Undefined if each of the pod's sysctls is safe or matches one of the patterns. */
-export function admitSysctls({ spec }: Pod, patterns: readonly string[]): Rejection | undefined {
+export function admitSysctls({ spec }: Pod, patterns: readonly string[]): AdmitRejection | undefined {
   for (const sysctl of spec.securityContext?.sysctls ?? []) {
     const name = normalize(sysctl.name)
     const matches = (pattern: string) =>

@@ -3,13 +3,13 @@ import { Future } from '../../sim/task'
 import { transportOf } from '../../userland/net/network'
 import { Conntrack } from './conntrack'
 import { machineIpOf } from './machine-ipv6'
-import type { Packet, Reply } from './packet'
+import type { Packet, PacketReply } from './packet'
 import { type Balancer, type BalancerTarget, balancerServiceName } from './public-addresses'
 import { dropPacket, refused } from './replies'
 
 /** How packets leave the machine. */
 interface Output {
-  send(machine: string, packet: Packet): Future<Reply>
+  send(machine: string, packet: Packet): Future<PacketReply>
   /** Returns the machine's source address for packets to `ip`. */
   ownAddressFor(ip: string): string
 }
@@ -29,7 +29,7 @@ export class BalancerDatapath {
    * Passes a packet from the internet to the load balancer on this machine that published the
    * destination address.
    */
-  balance(packet: Packet): Future<Reply> {
+  balance(packet: Packet): Future<PacketReply> {
     const { source, ip, port, payload, fromInternet, trace } = packet
     const balancer = this.#env.host.find<Balancer>(balancerServiceName)
     const arrival = { source, address: ip, port, protocol: transportOf(payload), payload }

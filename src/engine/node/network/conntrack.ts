@@ -1,5 +1,5 @@
 import { type Micros, minutes, seconds } from '../../sim/time'
-import type { Connection } from '../../userland/net/connection'
+import type { TcpConnection } from '../../userland/net/connection'
 import { connectionOf, type NetworkPayload, transportOf } from '../../userland/net/network'
 import type { Packet } from './packet'
 
@@ -24,7 +24,7 @@ const isConnectOnly = ({ http, protocolMessage }: NetworkPayload): boolean =>
 export class Conntrack<Flow> {
   readonly #entries = new Map<string, Entry<Flow>>()
   /** The flows of kept connections, which last until the connection closes. */
-  readonly #kept = new WeakMap<Connection, Flow>()
+  readonly #kept = new WeakMap<TcpConnection, Flow>()
 
   /**
    * Returns the flow that a packet belongs to. Undefined if the packet starts a new connection, or

@@ -3,7 +3,7 @@ import type { LocalPorts } from '../../userland/net/local-ports'
 import type { PortService } from '../../userland/net/network'
 import type { Packet } from './packet'
 import type { PublicAddresses } from './public-addresses'
-import type { RequestTrace } from './request-trace'
+import type { HopTrace } from './request-trace'
 import type { RouteTable } from './route-table'
 
 /** How a machine's datapath is connected to the rest of the site. */
@@ -37,5 +37,5 @@ export interface DatapathOptions {
   /** Returns the site's NFS server. Undefined if the machine has no route to it. */
   readonly fileServer?: () => PortService
   /** Creates the trace of a program's request. Undefined if requests aren't counted. */
-  readonly startTrace?: (caller: string) => RequestTrace
+  readonly startTrace?: (caller: string) => HopTrace
 }

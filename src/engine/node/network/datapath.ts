@@ -1,6 +1,6 @@
 import { type MachineHttp, machineHttpName } from '../../client/machine-http'
 import type { Peer } from '../../sim/network'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { type HostServer, hostServerName } from '../../userland/net/host-server'
@@ -26,19 +26,19 @@ import { hostPortKey, isServiceIp, type KernelNetwork, kernelNetwork } from './k
 import { machineIpOf } from './machine-ipv6'
 import { MachineResolver } from './machine-resolver'
 import { MirrorDatapath } from './mirror-datapath'
-import type { Packet, Reply } from './packet'
+import type { Packet, PacketReply } from './packet'
 import { NetworkPolicyEnforcer } from './policy-enforcer'
 import { loopback, loopback6, metricsPort } from './proxy-settings'
 import { internetIp, internetIp6 } from './public-addresses'
 import { dropPacket, failed, failureMessages, refused } from './replies'
 import type { HttpSource, OutgoingRequest } from './request'
-import { isLoopbackHost, type RequestTrace } from './request-trace'
+import { isLoopbackHost, type HopTrace } from './request-trace'
 import { serviceHealthResponse } from './service-health'
 import { resolveClusterName } from './service-names'
 import { ServiceNat } from './service-nat'
 import { publicNameServers, siteFileServer, siteNameServer } from './site-dns'
 import { queryFileServer, queryNameServer, queryPlaceholder } from './site-servers'
-import type { Target } from './target'
+import type { RequestTarget } from './target'
 import { parseUrl, requestFor } from './url'
 
 /** The port to which pod traffic between machines is sent: VXLAN's, as in an overlay network. */
@@ -60,7 +60,7 @@ export function datapath(options: DatapathOptions = {}): ProcessFactory {
   return (env) => new Datapath(env, options)
 }
 
-export class Datapath implements Process, MachineHttp {
+export class Datapath implements MachineProcess, MachineHttp {
   readonly #env: ProcessEnv
   readonly #options: DatapathOptions
   readonly #kernel: KernelNetwork
@@ -132,7 +132,7 @@ export class Datapath implements Process, MachineHttp {
     return Future.resolved({ status: 0, body: '', error: `URL rejected: ${url}`, latencyMicros: 0 })
   }
 
-  startTrace(caller: string): RequestTrace | undefined {
+  startTrace(caller: string): HopTrace | undefined {
     return this.#options.startTrace?.(caller)
   }
 
@@ -142,15 +142,15 @@ export class Datapath implements Process, MachineHttp {
    */
   send(
     from: HttpSource,
-    target: Target,
+    target: RequestTarget,
     payload: NetworkPayload,
     timeout: Micros,
-    labTrace?: RequestTrace,
+    labTrace?: HopTrace,
   ): Future<HttpOutcome> {
-    const trace = labTrace ?? (payload.trace as RequestTrace | undefined)
+    const trace = labTrace ?? (payload.trace as HopTrace | undefined)
     const result = new Future<HttpOutcome>()
     const startedAt = this.#env.clock.monotonic()
-    const finish = (reply: Reply) => {
+    const finish = (reply: PacketReply) => {
       const latencyMicros = this.#env.clock.monotonic() - startedAt
       trace?.end(reply.type === 'answer' ? reply.response.status : 0)
       if (reply.type === 'answer') {
@@ -190,9 +190,9 @@ export class Datapath implements Process, MachineHttp {
 
   #startRequest(
     from: HttpSource | 'guest',
-    target: Target,
+    target: RequestTarget,
     outgoing: OutgoingRequest,
-  ): Future<Reply> {
+  ): Future<PacketReply> {
     const localPorts = isLoopbackHost(target.host) ? this.#options.localPorts : undefined
     const mapped = localPorts?.get(target.port)
     if (mapped) {
@@ -286,7 +286,7 @@ export class Datapath implements Process, MachineHttp {
   #resolve(
     host: string,
     pod: PodPort | undefined,
-    trace: RequestTrace | undefined,
+    trace: HopTrace | undefined,
   ): string | undefined {
     if (host === 'localhost') return loopback
     const namespace = pod?.namespace ?? 'default'
@@ -303,7 +303,7 @@ export class Datapath implements Process, MachineHttp {
    * Sends a request from the internet to the machine that owns the address. A packet for any other
    * address goes to a gateway node, whose rules may match it as one of a Service's `externalIPs`.
    */
-  #fromInternet({ host, port }: Target, outgoing: OutgoingRequest): Future<Reply> {
+  #fromInternet({ host, port }: RequestTarget, outgoing: OutgoingRequest): Future<PacketReply> {
     const { publicAddresses, gateways } = this.#options
     const { trace } = outgoing
     const ip = publicAddresses?.resolve(host)
@@ -336,25 +336,25 @@ export class Datapath implements Process, MachineHttp {
    * Handles a request tunneled from a machine outside the cluster, as if a shell on this node had
    * sent it.
    */
-  #receiveTunnelRequest(message: TunnelRequest, { machine }: Peer): Future<Reply> {
+  #receiveTunnelRequest(message: TunnelRequest, { machine }: Peer): Future<PacketReply> {
     message.trace?.add({ type: 'wire', machine, to: this.#name })
     return this.#startRequest('guest', message.tunnelTarget, message)
   }
 
-  #receivePacket(packet: Packet, { machine }: Peer): Future<Reply> {
+  #receivePacket(packet: Packet, { machine }: Peer): Future<PacketReply> {
     const from = packet.fromInternet ? 'internet' : machine
     packet.trace?.add({ type: 'wire', machine: from, to: this.#name })
     return this.#forward(packet)
   }
 
-  #forward(packet: Packet): Future<Reply> {
+  #forward(packet: Packet): Future<PacketReply> {
     packet.trace?.recordDestination(packet.ip, packet.port)
     if (packet.translated) return this.#deliver(packet)
     const deliver = (translated: Packet) => this.#deliver(translated)
     return this.#serviceNat.forward(packet, this.#isOwn(packet.ip), deliver)
   }
 
-  #deliver(translated: Packet): Future<Reply> {
+  #deliver(translated: Packet): Future<PacketReply> {
     const { ip, port, trace } = translated
     const isOwn = this.#isOwn(ip)
     if (translated.fromInternet && !isOwn) return this.#balancer.balance(translated)
@@ -399,7 +399,7 @@ export class Datapath implements Process, MachineHttp {
     return Future.resolved(failed(failureMessages['no route']))
   }
 
-  #sendToPod(machine: string, packet: Packet): Future<Reply> {
+  #sendToPod(machine: string, packet: Packet): Future<PacketReply> {
     const fault = cloudRouteFault(this.#env, this.#kernel, packet)
     if (!fault) return this.#send(machine, packet)
     packet.trace?.add(fault)
@@ -420,12 +420,12 @@ export class Datapath implements Process, MachineHttp {
    * Sends a packet to a public address: it leaves the cluster and re-enters like any packet from
    * the internet.
    */
-  #sendViaInternet(machine: string, { sender: _, ...packet }: Packet): Future<Reply> {
+  #sendViaInternet(machine: string, { sender: _, ...packet }: Packet): Future<PacketReply> {
     const source = this.#ownAddressFor(packet.ip)
     return this.#send(machine, { ...packet, source, translated: false, fromInternet: 'routed' })
   }
 
-  #deliverToPod(pod: PodPort, port: number, packet: Packet): Future<Reply> {
+  #deliverToPod(pod: PodPort, port: number, packet: Packet): Future<PacketReply> {
     return this.#policyEnforcer.allowsToPod(pod, packet)
       ? this.#serve(pod, port, packet)
       : dropPacket(this.#env, packet)
@@ -440,7 +440,7 @@ export class Datapath implements Process, MachineHttp {
    * Delivers a packet to a port of this machine: a `hostPort`, a `hostNetwork` pod, or a Service's
    * `healthCheckNodePort`.
    */
-  #deliverToHost(packet: Packet): Future<Reply> {
+  #deliverToHost(packet: Packet): Future<PacketReply> {
     const { port, payload, trace } = packet
     const target = this.#hostPort(packet)
     if (target) {
@@ -470,8 +470,8 @@ export class Datapath implements Process, MachineHttp {
     return Future.resolved(refused)
   }
 
-  #serveOnHost(server: HostServer, { source, port, payload, trace }: Packet): Future<Reply> {
-    const result = new Future<Reply>()
+  #serveOnHost(server: HostServer, { source, port, payload, trace }: Packet): Future<PacketReply> {
+    const result = new Future<PacketReply>()
     const reply = (response: HttpResponse) => {
       const send = () => result.resolve({ type: 'answer', response, node: this.#name })
       this.#env.clock.after(serveTime, send, 'http.serve')
@@ -498,8 +498,8 @@ export class Datapath implements Process, MachineHttp {
     return this.#kernel.routes.hasMachine(ip) || this.#kernel.routes.size === 0
   }
 
-  #send(machine: string, packet: Packet): Future<Reply> {
-    const result = new Future<Reply>()
+  #send(machine: string, packet: Packet): Future<PacketReply> {
+    const result = new Future<PacketReply>()
     const to = `${machine}:${datapathPort}`
     const { trace, timeout } = packet
     const sent = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
@@ -509,7 +509,7 @@ export class Datapath implements Process, MachineHttp {
     trace?.setTimeoutHop({ ...linkHop, fault: 'timeout' })
     this.#env.network.call(to, sent, timeout, 'http.request').onDone((outcome) => {
       if (outcome.ok) {
-        result.resolve(outcome.value as Reply)
+        result.resolve(outcome.value as PacketReply)
         return
       }
       if (outcome.error === 'timeout' || outcome.error === 'dropped') trace?.recordTimeout()
@@ -532,7 +532,7 @@ export class Datapath implements Process, MachineHttp {
     return { ...packet, source: to, masquerade: 'done' }
   }
 
-  #serve(pod: PodPort, port: number, packet: Packet): Future<Reply> {
+  #serve(pod: PodPort, port: number, packet: Packet): Future<PacketReply> {
     const { payload, trace } = packet
     const name = `${pod.namespace}/${pod.name}`
     const hop = { type: 'server', machine: this.#name, pod: name, port } as const
@@ -542,7 +542,7 @@ export class Datapath implements Process, MachineHttp {
       pod.noteRefusal?.(port)
       return Future.resolved(refused)
     }
-    const result = new Future<Reply>()
+    const result = new Future<PacketReply>()
     const { source } = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
     trace?.recordReceived(hop)
     const handled = pod.handle(
@@ -554,7 +554,7 @@ export class Datapath implements Process, MachineHttp {
       const { status, body } = response
       if (status > 0) trace?.recordResponse(payload.http && status)
       else trace?.add({ ...hop, fault: 'closed', ...(handled && { reason: body }) })
-      const sent: Reply =
+      const sent: PacketReply =
         status > 0
           ? { type: 'answer', response, pod: name, node: this.#name }
           : failed(body === '' ? closedError : `${closedError}: ${body}`)

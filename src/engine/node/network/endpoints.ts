@@ -3,7 +3,7 @@ import type { Endpoint, EndpointSlice } from '../../api/generated/discovery-v1'
 import type { Family } from '../../api/networking/address-range'
 import { addToGroup } from '../../std/group-by'
 
-export interface Backend {
+export interface ServiceBackend {
   readonly ip: string
   readonly port: number
   readonly endpoint: Endpoint
@@ -15,19 +15,19 @@ export interface NodeTopology {
   readonly zone?: string
 }
 
-type Groups = ReadonlyMap<string, readonly Backend[]>
+type Groups = ReadonlyMap<string, readonly ServiceBackend[]>
 
 /**
  * The endpoints of one Service port, shared by all nodes. Each node selects a subset by its
  * topology, as in kube-proxy's `CategorizeEndpoints`. The subsets are computed lazily.
  */
 export class PortEndpoints {
-  readonly ready: readonly Backend[]
+  readonly ready: readonly ServiceBackend[]
   /**
    * The endpoints that are terminating but still serving. They get traffic only if no endpoint is
    * ready.
    */
-  readonly terminating: readonly Backend[]
+  readonly terminating: readonly ServiceBackend[]
   #addresses: string | undefined
   #byNode: Groups | undefined
   #hints: { readonly nodes: Groups | undefined; readonly zones: Groups | undefined } | undefined
@@ -55,7 +55,7 @@ export class PortEndpoints {
    * Returns a node's endpoints under the `Cluster` traffic policy: those hinted for the node, else
    * those hinted for its zone, else all.
    */
-  clusterEndpoints({ node, zone = '' }: NodeTopology): readonly Backend[] {
+  clusterEndpoints({ node, zone = '' }: NodeTopology): readonly ServiceBackend[] {
     if (this.ready.length === 0) return this.terminating
     this.#hints ??= {
       nodes: groupByHint(this.ready, ({ hints }) => hints?.forNodes),
@@ -65,20 +65,20 @@ export class PortEndpoints {
   }
 
   /** Returns a node's endpoints under the `Local` traffic policy: those that run on the node. */
-  localEndpoints(node: string): readonly Backend[] {
+  localEndpoints(node: string): readonly ServiceBackend[] {
     this.#byNode ??= groupByNode(this.ready, this.terminating)
     return this.#byNode.get(node) ?? none
   }
 }
 
-const none: readonly Backend[] = []
+const none: readonly ServiceBackend[] = []
 
 function collect(
   port: ServicePort,
   slices: readonly EndpointSlice[],
   accepts: (endpoint: Endpoint) => boolean,
-): readonly Backend[] {
-  const found: Backend[] = []
+): readonly ServiceBackend[] {
+  const found: ServiceBackend[] = []
   const seen = new Set<string>()
   const { name = '', protocol = 'TCP' } = port
   for (const slice of slices) {
@@ -102,10 +102,10 @@ function collect(
  * partial hints are ignored.
  */
 function groupByHint(
-  backends: readonly Backend[],
+  backends: readonly ServiceBackend[],
   hintsOf: (endpoint: Endpoint) => readonly { readonly name: string }[] | undefined,
 ): Groups | undefined {
-  const groups = new Map<string, Backend[]>()
+  const groups = new Map<string, ServiceBackend[]>()
   for (const backend of backends) {
     const hints = hintsOf(backend.endpoint) ?? []
     if (hints.length === 0) return undefined
@@ -117,10 +117,10 @@ function groupByHint(
 /**
  * Groups backends by node. A node gets its terminating backends only if it has no ready backends.
  */
-function groupByNode(ready: readonly Backend[], terminating: readonly Backend[]): Groups {
-  const groups = new Map<string, Backend[]>()
+function groupByNode(ready: readonly ServiceBackend[], terminating: readonly ServiceBackend[]): Groups {
+  const groups = new Map<string, ServiceBackend[]>()
   for (const backend of ready) addToGroup(groups, backend.endpoint.nodeName ?? '', backend)
-  const fallbacks = new Map<string, Backend[]>()
+  const fallbacks = new Map<string, ServiceBackend[]>()
   for (const backend of terminating) addToGroup(fallbacks, backend.endpoint.nodeName ?? '', backend)
   for (const [node, backends] of fallbacks) if (!groups.has(node)) groups.set(node, backends)
   return groups

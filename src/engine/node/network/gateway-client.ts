@@ -3,17 +3,17 @@ import type { ProcessEnv } from '../../sim/process'
 import { hash32 } from '../../sim/random'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
-import type { Packet, Reply } from './packet'
+import type { Packet, PacketReply } from './packet'
 import { failed, failureMessages } from './replies'
 import type { OutgoingRequest } from './request'
-import type { Target } from './target'
+import type { RequestTarget } from './target'
 
 /**
  * A request that a machine outside the cluster hands to a gateway node, which resolves the target
  * and sends the request on.
  */
 export interface TunnelRequest extends OutgoingRequest {
-  readonly tunnelTarget: Target
+  readonly tunnelTarget: RequestTarget
 }
 
 export function isTunnelRequest(message: unknown): message is TunnelRequest {
@@ -40,7 +40,7 @@ export class GatewayClient {
     this.#port = port
   }
 
-  send(request: TunnelRequest | Packet, gateways: readonly string[]): Future<Reply> {
+  send(request: TunnelRequest | Packet, gateways: readonly string[]): Future<PacketReply> {
     return this.#try(request, gateways, { first: this.#choose(request, gateways), tries: 0 })
   }
 
@@ -55,10 +55,10 @@ export class GatewayClient {
     request: TunnelRequest | Packet,
     gateways: readonly string[],
     { first, tries }: { readonly first: number; readonly tries: number },
-  ): Future<Reply> {
+  ): Future<PacketReply> {
     const gateway = gateways[(first + tries) % Math.max(1, gateways.length)]
     if (gateway === undefined) return Future.resolved(failed(failureMessages['no route']))
-    const result = new Future<Reply>()
+    const result = new Future<PacketReply>()
     const { network } = this.#env
     const to = `${gateway}:${this.#port}`
     // Check that the gateway node is reachable first, because retrying the request itself on
@@ -68,7 +68,7 @@ export class GatewayClient {
         if (isTunnelRequest(request)) this.#tunnelGateway = gateway
         network.call(to, request, request.timeout, 'http.tunnel').onDone((outcome) => {
           const reply = outcome.ok
-            ? (outcome.value as Reply)
+            ? (outcome.value as PacketReply)
             : failed(failureMessages[outcome.error])
           result.resolve(reply)
         })

@@ -1,7 +1,7 @@
 import { type AddressRange, isInRange } from '../../api/networking/address-range'
 import type { MachineHost } from '../../sim/process'
 import type { Micros } from '../../sim/time'
-import type { Transport } from '../../userland/net/network'
+import type { IpProtocol } from '../../userland/net/network'
 import type { PodPort } from '../../userland/net/pod-port'
 import type { NodeTopology } from './endpoints'
 import { PolicyTable } from './policy-table'
@@ -69,7 +69,7 @@ export const newProxyStats = (): ProxyStats => ({
   lastSyncAt: 0,
 })
 
-export interface HostPort {
+export interface HostPortRule {
   readonly hostPort: number
   /** The host address to bind to. Undefined means all of the machine's addresses. */
   readonly hostIp?: string
@@ -85,7 +85,7 @@ export const hostPortKey = ({
 }: {
   readonly hostIp?: string
   readonly hostPort: number
-  readonly protocol?: Transport
+  readonly protocol?: IpProtocol
 }): string => `${hostIp}:${hostPort}/${protocol}`
 
 /**

@@ -10,9 +10,9 @@ import { EventRecorder } from '../../client/event-recorder'
 import { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
 import { systemAccount } from '../../client/service-account'
-import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
+import { type EventCause, mergeCauses, unknownCause } from '../../sim/causes'
 import { reportNotice } from '../../sim/notices'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { linuxKernel } from '../../userland/linux/kernel'
@@ -59,7 +59,7 @@ export function kubeProxy(options: KubeProxyOptions): ProcessFactory {
   return (env) => new KubeProxy(env, options)
 }
 
-export class KubeProxy implements Process {
+export class KubeProxy implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #options: KubeProxyOptions
   readonly #settings: ProxySettings
@@ -70,7 +70,7 @@ export class KubeProxy implements Process {
   readonly #slices: Reflector<EndpointSlice>
   readonly #policies: PolicyAgent
   /** The Services that changed since the last sync, each with its causes, latest first. */
-  readonly #dirty = new Map<string, Cause>()
+  readonly #dirty = new Map<string, EventCause>()
   #synced = false
   #scheduled = false
   #startedAt: Micros = 0
@@ -256,7 +256,7 @@ export class KubeProxy implements Process {
   }
 
   /** Records that a Service's rules now lead to `endpoints`, or were removed if that is undefined. */
-  #recordSync(key: string, endpoints: PortEndpoints | undefined, cause: Cause): void {
+  #recordSync(key: string, endpoints: PortEndpoints | undefined, cause: EventCause): void {
     const { causes, self } = this.#env
     const { namespace = '', name } = splitKey(key)
     const readyCount = endpoints?.ready.length

@@ -1,13 +1,13 @@
 import { faultCause } from '../../client/causes'
 import { anonymousUser } from '../../client/request'
 import { apiServerPort, type WireRequest } from '../../client/wire'
-import { type Cause, leadershipKey, unknownCause } from '../../sim/causes'
+import { type EventCause, leadershipKey, unknownCause } from '../../sim/causes'
 import type { Peer } from '../../sim/network'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { datapathPort } from './datapath'
 import { Forwarder } from './forwarder'
-import type { Packet, Reply } from './packet'
+import type { Packet, PacketReply } from './packet'
 import { loopback } from './proxy-settings'
 import { failed, failureMessages, refused } from './replies'
 
@@ -54,7 +54,7 @@ export function loadBalancer(options: LoadBalancerOptions): ProcessFactory {
   return (env) => new LoadBalancer(env, options)
 }
 
-export class LoadBalancer implements Process {
+export class LoadBalancer implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #options: LoadBalancerOptions
   readonly #backends: readonly Backend[]
@@ -103,7 +103,7 @@ export class LoadBalancer implements Process {
   #forwardPacket(
     { port, payload, timeout }: Packet,
     peer: Peer,
-    reply: (reply: Reply) => void,
+    reply: (reply: PacketReply) => void,
   ): void {
     const { listen = apiServerPort } = this.#options
     const backend = port === listen ? this.#best(peer, undefined) : undefined
@@ -123,7 +123,7 @@ export class LoadBalancer implements Process {
     network
       .call(`${backend.machine}:${datapathPort}`, packet, timeout, 'http.request')
       .onDone((result) => {
-        reply(result.ok ? (result.value as Reply) : failed(failureMessages[result.error]))
+        reply(result.ok ? (result.value as PacketReply) : failed(failureMessages[result.error]))
       })
   }
 
@@ -206,10 +206,10 @@ export class LoadBalancer implements Process {
    * Returns the recent change that explains a backend's new health: one to its machine, or else to
    * etcd's leadership, on which every API server's readiness depends.
    */
-  #causeOfChange({ machine, healthy }: Backend): Cause {
+  #causeOfChange({ machine, healthy }: Backend): EventCause {
     const { causes, clock } = this.#env
     const since = clock.monotonic() - (healthy ? recoveryMax : detectionMax)
-    const recentStep = ({ steps }: Cause) => {
+    const recentStep = ({ steps }: EventCause) => {
       const step = causes.step(steps[0] ?? 0)
       return step && step.time >= since ? step : undefined
     }

@@ -3,7 +3,7 @@ import { ProxyPods } from '../../../testing/fixtures/proxy-pods'
 import type { Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { randomStream } from '../../sim/random'
-import type { Transport } from '../../userland/net/network'
+import type { IpProtocol } from '../../userland/net/network'
 import { hostPortKey } from './kernel'
 import { defaultProxySettings, type ProxyMode } from './proxy-settings'
 import { serviceRules } from './rules'
@@ -57,7 +57,7 @@ const kinds: readonly Kind[] = [
 interface Case {
   readonly from: TestPod | TestNode | 'internet'
   readonly kind: Kind
-  readonly protocol: Transport
+  readonly protocol: IpProtocol
   readonly pods: readonly { readonly pod: TestPod; readonly state: State }[]
   readonly internal: 'Cluster' | 'Local'
   readonly external: 'Cluster' | 'Local'

@@ -12,7 +12,7 @@ import { machineIpOf } from './machine-ipv6'
 import type { Packet } from './packet'
 import type { NetworkPolicyEnforcer } from './policy-enforcer'
 import { failureMessages } from './replies'
-import type { Target } from './target'
+import type { RequestTarget } from './target'
 
 /**
  * A response, or status 0 and an error. Undefined if only a request in the run reaches the server.
@@ -54,7 +54,7 @@ export class MirrorDatapath {
   }
 
   /** Sends a request from this machine to an IP address. */
-  send({ host: ip, port }: Target, http: HttpRequest, timeout: Micros): Future<ReadOnlyOutcome> {
+  send({ host: ip, port }: RequestTarget, http: HttpRequest, timeout: Micros): Future<ReadOnlyOutcome> {
     const source = this.#env.self.ip
     const packet: Packet = { source, ip, port, payload: { http }, timeout, translated: false }
     const gateways = this.#options.gateways?.().slice(0, gatewaysMax)

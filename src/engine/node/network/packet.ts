@@ -1,7 +1,7 @@
 import type { PodIdentity } from '../../api/networking/network-policies'
 import type { Micros } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
-import type { RequestTrace } from './request-trace'
+import type { HopTrace } from './request-trace'
 
 /** A request in transit through the cluster's network. One packet carries the entire request. */
 export interface Packet {
@@ -40,10 +40,10 @@ export interface Packet {
    */
   readonly masquerade?: 'due' | 'done'
   /** The trace in which hops are recorded. Undefined unless the request is traced. */
-  readonly trace?: RequestTrace
+  readonly trace?: HopTrace
 }
 
-export type Reply =
+export type PacketReply =
   | {
       readonly type: 'answer'
       readonly response: HttpResponse

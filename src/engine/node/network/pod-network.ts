@@ -5,10 +5,10 @@ import type { Micros } from '../../sim/time'
 import type { NetworkPayload } from '../../userland/net/network'
 import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
 import { type Datapath, datapathServiceName } from './datapath'
-import { type HostPort, hostPortKey, type KernelNetwork, kernelNetwork } from './kernel'
+import { type HostPortRule, hostPortKey, type KernelNetwork, kernelNetwork } from './kernel'
 import { machineIpOf } from './machine-ipv6'
-import { isLoopbackHost, type RequestTrace } from './request-trace'
-import type { Target } from './target'
+import { isLoopbackHost, type HopTrace } from './request-trace'
+import type { RequestTarget } from './target'
 
 /** A pod's addresses: one for each IP family in which the node has a pod CIDR. */
 type Addresses = readonly [ip: string, secondIp?: string]
@@ -75,7 +75,7 @@ export class PodNetwork {
     options: {
       readonly hostNetwork: boolean
       readonly ignoresPolicies?: boolean
-      readonly hostPorts: readonly (HostPort & { readonly containerPort: number })[]
+      readonly hostPorts: readonly (HostPortRule & { readonly containerPort: number })[]
     },
   ): Addresses | undefined {
     const { hostPods, pods, otherFamily, ip6 } = this.#kernel
@@ -140,7 +140,7 @@ export class PodNetwork {
   /** Sends a request from a program in a pod to a server. */
   request(
     fromIp: string,
-    to: Target,
+    to: RequestTarget,
     payload: NetworkPayload,
     timeout: Micros,
   ): Future<HttpOutcome> {
@@ -154,7 +154,7 @@ export class PodNetwork {
     })
   }
 
-  startTrace(pod: string | undefined): RequestTrace | undefined {
+  startTrace(pod: string | undefined): HopTrace | undefined {
     return this.#datapath?.startTrace(pod === undefined ? this.#env.self.machine : `pod/${pod}`)
   }
 

@@ -5,7 +5,7 @@ import {
   type Direction,
   evaluatePolicies,
   type PodIdentity,
-  type Policy,
+  type CompiledPolicy,
   type PolicyVerdict,
 } from '../../api/networking/network-policies'
 
@@ -16,13 +16,13 @@ export interface PolicySources {
   readonly namespaces: { get(name: string): Namespace | undefined }
 }
 
-const none: readonly Policy[] = []
+const none: readonly CompiledPolicy[] = []
 
 /** The NetworkPolicies that a node's Linux kernel enforces. */
 export class PolicyTable {
   /** False if the node's CNI plugin doesn't implement NetworkPolicies, like flannel. */
   isSupported = true
-  readonly #byNamespace = new Map<string, readonly Policy[]>()
+  readonly #byNamespace = new Map<string, readonly CompiledPolicy[]>()
   #sources: PolicySources | undefined
 
   /**
@@ -38,7 +38,7 @@ export class PolicyTable {
     this.#sources = objects
   }
 
-  set(policy: Policy): void {
+  set(policy: CompiledPolicy): void {
     const others = this.#without(policy.key, policy.namespace)
     this.#byNamespace.set(policy.namespace, [...others, policy])
   }
@@ -102,7 +102,7 @@ export class PolicyTable {
     return ports[0]?.containerPort
   }
 
-  #without(key: string, namespace: string): readonly Policy[] {
+  #without(key: string, namespace: string): readonly CompiledPolicy[] {
     return (this.#byNamespace.get(namespace) ?? none).filter((policy) => policy.key !== key)
   }
 }

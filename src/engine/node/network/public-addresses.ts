@@ -1,7 +1,7 @@
 import { canonicalAddress, parseAddress } from '../../api/networking/address-range'
 import { parseIpv4 } from '../../std/ipv4'
 import type { LocalPorts } from '../../userland/net/local-ports'
-import type { NetworkPayload, Transport } from '../../userland/net/network'
+import type { NetworkPayload, IpProtocol } from '../../userland/net/network'
 
 /** The source address of a client on the internet. */
 export const internetIp = '198.51.100.7'
@@ -75,7 +75,7 @@ export interface IncomingConnection {
   readonly source: string
   readonly address: string
   readonly port: number
-  readonly protocol: Transport
+  readonly protocol: IpProtocol
   /** The request's payload, for load balancers that route by HTTP. */
   readonly payload: NetworkPayload
 }

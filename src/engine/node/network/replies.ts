@@ -3,9 +3,9 @@ import type { CallFailure } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { Packet, Reply } from './packet'
+import type { Packet, PacketReply } from './packet'
 
-export const failed = (error: string): Reply => ({ type: 'failed', error })
+export const failed = (error: string): PacketReply => ({ type: 'failed', error })
 export const refused = failed('Connection refused')
 
 export const failureMessages: Record<CallFailure, string> = {
@@ -20,8 +20,8 @@ export const failureMessages: Record<CallFailure, string> = {
 const synTimeout: Micros = seconds(130)
 
 /** Returns the reply to a dropped packet, which stays pending until the sender times out. */
-export function dropPacket({ clock }: ProcessEnv, { timeout }: Packet): Future<Reply> {
-  const reply = new Future<Reply>()
+export function dropPacket({ clock }: ProcessEnv, { timeout }: Packet): Future<PacketReply> {
+  const reply = new Future<PacketReply>()
   const fail = () => reply.resolve(failed(failureMessages.timeout))
   if (timeout > synTimeout) clock.after(synTimeout, fail, 'http.timeout')
   return reply

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { RequestTrace } from './request-trace'
+import { HopTrace } from './request-trace'
 
 const server = (pod: string) => ({ type: 'server', machine: 'worker-1', pod, port: 80 }) as const
 
@@ -9,7 +9,7 @@ it.each([
   ['the server itself, if its call has only just begun', 9, true, { pod: 'a/web' }],
 ])('attributes a timeout to %s', (_, calledAt, isReceived, hop) => {
   let now = 0
-  const trace = new RequestTrace('internet', { now: () => now, onEnd() {}, onDiscard() {} })
+  const trace = new HopTrace('internet', { now: () => now, onEnd() {}, onDiscard() {} })
   trace.recordReceived(server('a/web'))
   now = calledAt
   const call = trace.open('db', 'dependency')

@@ -9,7 +9,7 @@ import {
 } from '../../lab/traffic/hops'
 import type { Micros } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
-import type { Target } from './target'
+import type { RequestTarget } from './target'
 
 /** One request from a client to a server, without the requests that the server sent for it. */
 export interface Leg {
@@ -21,7 +21,7 @@ export interface Leg {
   /** The requested name or address. Undefined if a proxy had no endpoint to request. */
   readonly host: string | undefined
   /** The address on the packet when it was last routed. Undefined if none was sent. */
-  readonly destination: Target | undefined
+  readonly destination: RequestTarget | undefined
   /** The pod that received the request, as `namespace/name`. Undefined if none did. */
   readonly server: string | undefined
   /** The response's status, which is 200 in protocols other than HTTP. 0 if there was none. */
@@ -47,13 +47,13 @@ export const isLoopbackHost = (host: string): boolean =>
  * packet, but never affects how machines handle it. Probes and the control plane's requests have
  * none.
  */
-export class RequestTrace implements HopSink {
+export class HopTrace implements HopSink {
   readonly #observer: LegObserver
-  readonly #parent: RequestTrace | undefined
+  readonly #parent: HopTrace | undefined
   readonly #startedAt: Micros
   readonly #leg: { -readonly [field in keyof Leg]: Leg[field] } & { hops: Hop[] }
   /** The server's own requests, each with the number of this leg's hops that precede it. */
-  readonly #calls: { readonly position: number; readonly trace: RequestTrace }[] = []
+  readonly #calls: { readonly position: number; readonly trace: HopTrace }[] = []
   /** The hop to record if the request times out before any other hop is recorded. */
   #timeoutHop: Hop | undefined
   /** The server that has received the request. */
@@ -65,7 +65,7 @@ export class RequestTrace implements HopSink {
   #hasResponded = false
   #hasEnded = false
 
-  constructor(caller = '', observer = noObserver, parent?: RequestTrace) {
+  constructor(caller = '', observer = noObserver, parent?: HopTrace) {
     this.#observer = observer
     this.#parent = parent
     this.#startedAt = observer.now()
@@ -96,7 +96,7 @@ export class RequestTrace implements HopSink {
   }
 
   /** Empty for an ingress controller or a Gateway, which records its own hops. */
-  #callHopOf(call: RequestTrace, length: number): readonly Hop[] {
+  #callHopOf(call: HopTrace, length: number): readonly Hop[] {
     const { host } = call.#leg
     const { machine = '', pod } = this.#server ?? {}
     if (!host || !pod || this.#leg.hops.some(({ type }) => type === 'rule')) return []
@@ -111,13 +111,13 @@ export class RequestTrace implements HopSink {
     if (isFatal(hop)) this.end(0)
   }
 
-  next(): RequestTrace {
-    const trace = new RequestTrace(`pod/${this.#leg.server}`, this.#observer, this)
+  next(): HopTrace {
+    const trace = new HopTrace(`pod/${this.#leg.server}`, this.#observer, this)
     this.#calls.push({ position: this.#leg.hops.length, trace })
     return trace
   }
 
-  open(host: string, purpose: 'forward' | 'dependency' | 'optional'): RequestTrace | undefined {
+  open(host: string, purpose: 'forward' | 'dependency' | 'optional'): HopTrace | undefined {
     if (this.#hasResponded) return undefined
     const trace = this.#server ? this.next() : this
     trace.#leg.host ??= host
@@ -126,13 +126,13 @@ export class RequestTrace implements HopSink {
     return trace
   }
 
-  openLookup(): RequestTrace {
+  openLookup(): HopTrace {
     this.#timeoutHop ??= this.#lookupFailure('silent')
     const onEnd = ({ hops }: Leg) => {
       const failed = hops.find(isFatal)
       if (failed?.type === 'policy' && !this.#hasEnded) this.add(failed)
     }
-    return new RequestTrace('', { ...noObserver, onEnd })
+    return new HopTrace('', { ...noObserver, onEnd })
   }
 
   recordLookupFailure(fault: 'unknown' | 'silent'): void {

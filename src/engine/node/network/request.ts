@@ -1,7 +1,7 @@
 // The source and content of a request that a machine's datapath sends.
 import type { Micros } from '../../sim/time'
 import type { NetworkPayload } from '../../userland/net/network'
-import type { RequestTrace } from './request-trace'
+import type { HopTrace } from './request-trace'
 
 /**
  * The sender of a request: a pod (by its address), the machine itself, or a client on the internet.
@@ -12,5 +12,5 @@ export type HttpSource = { readonly ip: string } | 'node' | 'internet'
 export interface OutgoingRequest {
   readonly payload: NetworkPayload
   readonly timeout: Micros
-  readonly trace?: RequestTrace
+  readonly trace?: HopTrace
 }

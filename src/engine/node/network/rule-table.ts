@@ -5,7 +5,7 @@ import {
   type Destination,
   isForIpv6,
   ruleKey,
-  type ServiceName,
+  type ServiceRecord,
   type ServiceRules,
 } from './rules'
 
@@ -135,7 +135,7 @@ export class RuleTable {
   }
 
   /** Returns what the DNS name of a Service, given as `namespace/name`, resolves to. */
-  name(service: string): ServiceName | undefined {
+  name(service: string): ServiceRecord | undefined {
     return this.#services.get(service)?.name
   }
 

@@ -36,7 +36,7 @@ export interface Destination {
 export interface ServiceRules {
   /** The rule for each address and port, paired with its `ruleKey`. */
   readonly destinations: readonly (readonly [key: string, destination: Destination])[]
-  readonly name: ServiceName
+  readonly name: ServiceRecord
   readonly slices: readonly EndpointSlice[]
   /**
    * The `healthCheckNodePort`, on which load balancers check whether a node has a local endpoint.
@@ -45,7 +45,7 @@ export interface ServiceRules {
 }
 
 /** What a Service's DNS name resolves to. */
-export interface ServiceName {
+export interface ServiceRecord {
   /** The cluster IP, or the ready endpoint addresses of a headless Service. */
   readonly addresses: readonly string[]
   readonly externalName?: string

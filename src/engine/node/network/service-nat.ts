@@ -5,9 +5,9 @@ import { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { transportOf } from '../../userland/net/network'
 import { Conntrack } from './conntrack'
-import type { Backend } from './endpoints'
+import type { ServiceBackend } from './endpoints'
 import { ipvsRules, type KernelNetwork } from './kernel'
-import { type Packet, protocolNameOf, type Reply } from './packet'
+import { type Packet, protocolNameOf, type PacketReply } from './packet'
 import { opensNodePorts } from './proxy-settings'
 import { dropPacket, failed, failureMessages, refused } from './replies'
 import { type Destination, ruleKey } from './rules'
@@ -19,7 +19,7 @@ const echoPort = 0
 
 /** The translation that the rules chose for a connection. */
 interface Flow {
-  readonly backend: Backend
+  readonly backend: ServiceBackend
   readonly needsMasquerade: boolean
   /** The connection's IPVS entry. Undefined in the other proxy modes. */
   readonly connection: IpvsConnection | undefined
@@ -51,8 +51,8 @@ export class ServiceNat {
   forward(
     packet: Packet,
     isOwn: boolean,
-    deliver: (packet: Packet) => Future<Reply>,
-  ): Future<Reply> {
+    deliver: (packet: Packet) => Future<PacketReply>,
+  ): Future<PacketReply> {
     const { clock } = this.#env
     // The rules apply only to a connection's first packet.
     const established = this.#conntrack.find(packet, clock.monotonic())
@@ -67,7 +67,7 @@ export class ServiceNat {
     const { http, protocolMessage } = packet.payload
     const { servers } = this.#kernel
     if (connection) servers.count(connection, (http?.body ?? protocolMessage?.text ?? '').length)
-    const result = new Future<Reply>()
+    const result = new Future<PacketReply>()
     deliver({
       ...inside,
       ip: backend.ip,
@@ -173,7 +173,7 @@ export class ServiceNat {
     return proxy.mode !== 'ipvs' && routes.machineOf(source) !== undefined
   }
 
-  #backends(destination: Destination, packet: Packet): readonly Backend[] {
+  #backends(destination: Destination, packet: Packet): readonly ServiceBackend[] {
     const { endpoints, isLocal, reach, isExposed } = destination
     const { topology, proxy } = this.#kernel
     if (!isLocal) return endpoints.clusterEndpoints(topology)
@@ -193,15 +193,15 @@ export class ServiceNat {
   }
 
   /** Whether a `Local` traffic policy has excluded endpoints on other nodes. */
-  #isNarrowed({ isLocal, endpoints }: Destination, backends: readonly Backend[]): boolean {
+  #isNarrowed({ isLocal, endpoints }: Destination, backends: readonly ServiceBackend[]): boolean {
     return isLocal && backends.length < endpoints.clusterEndpoints(this.#kernel.topology).length
   }
 
   #choose(
     { service, port, affinitySeconds }: Destination,
-    backends: readonly Backend[],
+    backends: readonly ServiceBackend[],
     { source: client, ip, port: virtualPort, payload }: Packet,
-  ): readonly [backend: Backend | undefined, byAffinity: boolean] {
+  ): readonly [backend: ServiceBackend | undefined, byAffinity: boolean] {
     if (backends.length === 0) return [undefined, false]
     const { rules, proxy, servers } = this.#kernel
     const { affinity } = rules
@@ -211,7 +211,7 @@ export class ServiceNat {
     const pickBackend = () =>
       isIpvs
         ? servers.choose(proxy.scheduler, backends, { key: virtual, client, address: ip, now })
-        : (backends[this.#env.random.below(backends.length)] as Backend)
+        : (backends[this.#env.random.below(backends.length)] as ServiceBackend)
     if (affinitySeconds === 0) return [pickBackend(), false]
     // IPVS tracks affinity per virtual address; the other modes track it per Service port.
     const key = isIpvs ? `${virtual}|${client}` : `${service}:${port.name ?? ''}|${client}`
@@ -230,7 +230,7 @@ export class ServiceNat {
     return [backend, sticky !== undefined]
   }
 
-  #openIpvsConnection({ source, ip, port, payload }: Packet, backend: Backend): IpvsConnection {
+  #openIpvsConnection({ source, ip, port, payload }: Packet, backend: ServiceBackend): IpvsConnection {
     const connection = {
       protocol: transportOf(payload),
       virtual: withPort(ip, port),
@@ -242,14 +242,14 @@ export class ServiceNat {
 }
 
 /** Whether a reply shows that the server has exited. Its kernel then closed its connections. */
-const isServerGone = (reply: Reply): boolean =>
+const isServerGone = (reply: PacketReply): boolean =>
   reply.type === 'failed' &&
   (reply.error === failureMessages.refused || reply.error === failureMessages['no route'])
 
 function faultOf(
   { allowed, endpoints }: Destination,
   source: string,
-  backend: Backend | undefined,
+  backend: ServiceBackend | undefined,
 ): ServiceHop['fault'] {
   if (allowed && !allowed.some((range) => isInRange(range, source))) return 'not allowed'
   if (backend) return undefined
@@ -264,7 +264,7 @@ const isUnreachableFromInternet = ({ reach }: Destination, { fromInternet }: Pac
   (fromInternet !== undefined && reach === 'clusterIP') ||
   (fromInternet === 'stray' && reach === 'balancer')
 
-function nameOf({ ip, port, endpoint }: Backend): string {
+function nameOf({ ip, port, endpoint }: ServiceBackend): string {
   const { kind, namespace, name } = endpoint.targetRef ?? {}
   return kind === 'Pod' ? `${namespace}/${name}` : withPort(ip, port)
 }

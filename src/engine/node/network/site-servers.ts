@@ -6,14 +6,14 @@ import { type Micros, micros } from '../../sim/time'
 import { type HttpResponse, type PortService, transportOf } from '../../userland/net/network'
 import { nfsPort } from '../../userland/net/nfs'
 import { anyPortAddress, servePlaceholder } from '../../userland/net/placeholder-sites'
-import type { Packet, Reply } from './packet'
+import type { Packet, PacketReply } from './packet'
 import { dropPacket, refused } from './replies'
 import { answerSiteDns, type NameLookup } from './site-dns'
 
 const roundTripTime: Micros = micros(500)
 const accepted: HttpResponse = { status: 200, body: '' }
 
-export function queryNameServer(env: ProcessEnv, packet: Packet, find: NameLookup): Future<Reply> {
+export function queryNameServer(env: ProcessEnv, packet: Packet, find: NameLookup): Future<PacketReply> {
   const { protocolMessage } = packet.payload
   const body =
     packet.port === 53 && protocolMessage ? answerSiteDns(protocolMessage.text, find) : undefined
@@ -26,7 +26,7 @@ export function queryFileServer(
   env: ProcessEnv,
   { port, source, payload: { protocolMessage } }: Packet,
   server: () => PortService,
-): Future<Reply> {
+): Future<PacketReply> {
   if (port !== nfsPort) return Future.resolved(refused)
   if (protocolMessage) server().onMessage?.(protocolMessage, source)
   return delayedReply(env, accepted, 'nfs.site')
@@ -35,7 +35,7 @@ export function queryFileServer(
 export function queryPlaceholder(
   env: ProcessEnv,
   { ip, port, payload, trace }: Packet,
-): Future<Reply> {
+): Future<PacketReply> {
   const { http } = payload
   const acceptsAll = ip === anyPortAddress
   const isOpen = (acceptsAll || port === 80 || port === 443) && transportOf(payload) === 'tcp'
@@ -52,9 +52,9 @@ function delayedReply(
   { clock, self }: ProcessEnv,
   response: HttpResponse,
   kind: string,
-): Future<Reply> {
-  const reply = new Future<Reply>()
-  const answer: Reply = { type: 'answer', response, node: self.machine }
+): Future<PacketReply> {
+  const reply = new Future<PacketReply>()
+  const answer: PacketReply = { type: 'answer', response, node: self.machine }
   clock.after(roundTripTime, () => reply.resolve(answer), kind)
   return reply
 }

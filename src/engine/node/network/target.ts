@@ -1,5 +1,5 @@
 /** The destination of a request. `host` is a name or an IP address. */
-export interface Target {
+export interface RequestTarget {
   readonly host: string
   readonly port: number
 }

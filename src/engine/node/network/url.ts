@@ -1,6 +1,6 @@
 import type { HttpRequest } from '../../userland/net/network'
 
-export interface ParsedUrl {
+export interface HostPortPath {
   readonly host: string
   readonly port: number
   readonly path: string
@@ -14,7 +14,7 @@ export interface ParsedUrl {
 const defaultUserAgent = 'curl/8.17.0'
 
 /** Builds the GET request for a URL. */
-export function requestFor({ authority, path, host, isSecure }: ParsedUrl): HttpRequest {
+export function requestFor({ authority, path, host, isSecure }: HostPortPath): HttpRequest {
   const headers = { host: authority, 'user-agent': defaultUserAgent, accept: '*/*' }
   const request = { method: 'GET', path, headers, body: '' }
   return isSecure ? { ...request, tls: host } : request
@@ -24,7 +24,7 @@ export function requestFor({ authority, path, host, isSecure }: ParsedUrl): Http
  * Parses a URL such as `http://web.default:8080/path` or `http://[fd00::1]/`. The scheme defaults
  * to `http`. Undefined if the URL is invalid.
  */
-export function parseUrl(text: string): ParsedUrl | undefined {
+export function parseUrl(text: string): HostPortPath | undefined {
   const match =
     /^(?:(https?):\/\/)?([A-Za-z0-9._-]+|\[[\da-fA-F:]+\])(?::(\d{1,5}))?(\/[^\s#?]*)?(\?[^\s#]*)?$/.exec(
       text.trim(),

@@ -1,12 +1,12 @@
 import { withPort } from '../../api/networking/address-range'
 import { hash32 } from '../../sim/random'
 import { type Micros, minutes } from '../../sim/time'
-import type { Transport } from '../../userland/net/network'
-import type { Backend } from './endpoints'
+import type { IpProtocol } from '../../userland/net/network'
+import type { ServiceBackend } from './endpoints'
 
 /** An entry in the IPVS connection table. `client`, `virtual` and `server` are `address:port`. */
 export interface IpvsConnection {
-  readonly protocol: Transport
+  readonly protocol: IpProtocol
   readonly client: string
   readonly virtual: string
   readonly server: string
@@ -51,7 +51,7 @@ export const ipvsSchedulers = [
   'mh',
 ]
 
-export const serverAddress = ({ ip, port }: Pick<Backend, 'ip' | 'port'>): string =>
+export const serverAddress = ({ ip, port }: Pick<ServiceBackend, 'ip' | 'port'>): string =>
   withPort(ip, port)
 
 interface SchedulingRequest {
@@ -74,10 +74,10 @@ export class VirtualServers {
   #port = 0
 
   /** Chooses a real server with the named IPVS scheduler. `backends` must not be empty. */
-  choose(scheduler: string, backends: readonly Backend[], request: SchedulingRequest): Backend {
+  choose(scheduler: string, backends: readonly ServiceBackend[], request: SchedulingRequest): ServiceBackend {
     const { key, client, address } = request
-    const first = backends[0] as Backend
-    const at = (index: number) => backends[index % backends.length] as Backend
+    const first = backends[0] as ServiceBackend
+    const at = (index: number) => backends[index % backends.length] as ServiceBackend
     switch (scheduler) {
       case 'sh':
         return at(bucketOf(client))
@@ -93,7 +93,7 @@ export class VirtualServers {
       case 'nq': {
         const load = this.#loads(request)
         if (scheduler === 'lc' || scheduler === 'wlc') return minBy(backends, overhead(load))
-        const active = (backend: Backend) => load.get(serverAddress(backend))?.active ?? 0
+        const active = (backend: ServiceBackend) => load.get(serverAddress(backend))?.active ?? 0
         const idle = scheduler === 'nq' && backends.find((backend) => active(backend) === 0)
         return idle || minBy(backends, active)
       }
@@ -101,7 +101,7 @@ export class VirtualServers {
       case 'lblcr': {
         const load = this.#loads(request)
         const current = backends.find((backend) => serverAddress(backend) === this.#last.get(key))
-        const active = (backend: Backend) => load.get(serverAddress(backend))?.active ?? 0
+        const active = (backend: ServiceBackend) => load.get(serverAddress(backend))?.active ?? 0
         const isOverloaded =
           current && active(current) > 1 && backends.some((backend) => active(backend) === 0)
         const chosen = current && !isOverloaded ? current : minBy(backends, overhead(load))
@@ -165,12 +165,12 @@ export class VirtualServers {
     return this.#totals.get(totalsKey(of)) ?? noTotals
   }
 
-  #loads({ key, now }: SchedulingRequest): ReadonlyMap<string, Load> {
+  #loads({ key, now }: SchedulingRequest): ReadonlyMap<string, ConnectionCounts> {
     return loadsOf(this.connections(now).filter((connection) => keyOf(connection) === key))
   }
 }
 
-export interface Load {
+export interface ConnectionCounts {
   readonly active: number
   readonly inactive: number
 }
@@ -178,8 +178,8 @@ export interface Load {
 /**
  * Counts the active and inactive connections of each real server. UDP entries count as inactive.
  */
-export function loadsOf(connections: readonly IpvsConnection[]): ReadonlyMap<string, Load> {
-  const loads = new Map<string, Load>()
+export function loadsOf(connections: readonly IpvsConnection[]): ReadonlyMap<string, ConnectionCounts> {
+  const loads = new Map<string, ConnectionCounts>()
   for (const { server, protocol, closedAt } of connections) {
     const { active, inactive } = loads.get(server) ?? { active: 0, inactive: 0 }
     const isActive = protocol !== 'udp' && closedAt === undefined
@@ -206,13 +206,13 @@ const totalsKey = (of: Pick<IpvsConnection, 'protocol' | 'virtual' | 'server'>):
  * The load measure of IPVS's least-connection schedulers: an active connection weighs as much as
  * 256 inactive ones.
  */
-const overhead = (loads: ReadonlyMap<string, Load>) => (backend: Backend) => {
+const overhead = (loads: ReadonlyMap<string, ConnectionCounts>) => (backend: ServiceBackend) => {
   const { active = 0, inactive = 0 } = loads.get(serverAddress(backend)) ?? {}
   return active * 256 + inactive
 }
 
-function minBy(backends: readonly Backend[], weigh: (backend: Backend) => number): Backend {
-  let [best, lowest] = [backends[0] as Backend, Number.POSITIVE_INFINITY]
+function minBy(backends: readonly ServiceBackend[], weigh: (backend: ServiceBackend) => number): ServiceBackend {
+  let [best, lowest] = [backends[0] as ServiceBackend, Number.POSITIVE_INFINITY]
   for (const backend of backends) {
     const weight = weigh(backend)
     if (weight < lowest) [best, lowest] = [backend, weight]

@@ -23,7 +23,7 @@ import type {
   StandIn,
 } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import type { UnixProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
 import { containerFiles, updateConfigVolume } from './container-files'
 import { recordContainerGap } from './container-gaps'
@@ -195,7 +195,7 @@ export class ContainerComputer implements Computer {
 
   get processes(): ProcessTable {
     if (this.#processes) return this.#processes
-    const run = (process: RunningProcess) => {
+    const run = (process: UnixProcess) => {
       process.exited.onDone((code) => {
         this.#fallback?.noteExit(process, code)
         this.#network?.closeAll(process.pid)

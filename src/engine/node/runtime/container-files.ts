@@ -9,7 +9,7 @@ import type { Mount } from '../../userland/files/walk'
 import type { Computer } from '../../userland/shell/process'
 import { systemMounts } from '../../userland/shell/system-files'
 import { configVolumeDirectory } from './config-volume-directory'
-import type { ConfigVolumeFiles, ContainerConfig, Mount as GivenMount } from './cri'
+import type { ConfigVolumeFiles, ContainerConfig, ContainerMount } from './cri'
 import { tokenDirectory } from './mount-points'
 import type { MemoryCgroup } from './resources/memory-cgroup'
 import type { SandboxFiles } from './sandbox-files'
@@ -105,7 +105,7 @@ function anonymousVolumes({ declaredVolumes, config }: FilesSource): readonly st
   )
 }
 
-const depthOf = ({ path }: GivenMount) => path.split('/').length
+const depthOf = ({ path }: ContainerMount) => path.split('/').length
 
 /** A mount whose file tree is created on first access. */
 class LazyMount implements Mount {
@@ -159,7 +159,7 @@ function sandboxMounts({ sandboxFiles, memory, config }: FilesSource): readonly 
   ]
 }
 
-function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): void {
+function mountVolume(from: FilesSource, system: FileSystem, mount: ContainerMount): void {
   const { path, readOnly, hostPath, configVolume, image, subPath } = mount
   const files = system.for(root)
   if (image !== undefined) {

@@ -9,7 +9,7 @@ import type { OomScope } from './cri'
  * that only wait for requests are not kept in memory: they are started and fast-forwarded on
  * demand.
  */
-export type State =
+export type ProgramState =
   | { readonly kind: 'running'; readonly computer: ContainerComputer }
   /**
    * The container's discarded programs are running their startup again. Its output was already

@@ -8,7 +8,7 @@ import { isPartial } from '../../userland/images/image'
 import type { Executable } from '../../userland/shell/execute'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import type { PidNamespace } from '../../userland/shell/process-table'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import type { UnixProcess } from '../../userland/shell/running-process'
 import { signalNamed } from '../../userland/shell/signals'
 import { argvOf } from './command'
 import { Component, type ProcessProgramFactory } from './component'
@@ -16,7 +16,7 @@ import { type ComputerOwner, ContainerComputer } from './container-computer'
 import { recordContainerGap, recordGuess, recordUnknownImage } from './container-gaps'
 import type { LineText } from './container-logs'
 import type { ContainerOptions } from './container-options'
-import type { BehaviorSource, ContainerExit, State } from './container-state'
+import type { BehaviorSource, ContainerExit, ProgramState } from './container-state'
 import { type ResolvedUser, resolveContainerUser } from './container-user'
 import type {
   ConfigVolumeFiles,
@@ -66,7 +66,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   endedAt: Micros = 0
   readonly memory: MemoryCgroup
   #options: ContainerOptions
-  #state: State
+  #state: ProgramState
   /** The wall-clock time at which the container started. */
   startedAt: Micros = 0
   /** The container's start time on the monotonic clock. `startedAt` is the wall-clock equivalent. */
@@ -87,7 +87,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   #isTerminating = false
   #component: Component | undefined
   #podProcess: PodProcess | undefined
-  #initProcess: RunningProcess | undefined
+  #initProcess: UnixProcess | undefined
   #streams: AttachableStreams | undefined
   #attached: Set<StreamSession> | undefined
   /** The incomplete last lines of stdout and stderr, which are not logged yet. */
@@ -153,7 +153,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   }
 
   /** The container's own processes. Empty if its program is native, or not in memory. */
-  get loadedProcesses(): readonly RunningProcess[] {
+  get loadedProcesses(): readonly UnixProcess[] {
     const loaded = this.#initProcess && this.#loadedComputer
     return loaded?.processes.all.filter(({ computer }) => computer === loaded) ?? []
   }

@@ -1,7 +1,7 @@
 import type { Login } from '../../api/images/private-image'
 import type { NodeStats } from '../../api/kubelet-stats'
 import { unknownCause } from '../../sim/causes'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import { machineFiles } from '../../userland/files/machine-files'
@@ -79,7 +79,7 @@ export function containerd(options: ContainerdOptions): ProcessFactory {
   return (env) => new Containerd(env, options)
 }
 
-export class Containerd implements Process, Cri {
+export class Containerd implements MachineProcess, Cri {
   readonly #kind: RuntimeKind
   readonly #env: ProcessEnv
   readonly #options: ContainerdOptions

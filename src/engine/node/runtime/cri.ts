@@ -103,7 +103,7 @@ export interface ConfigVolumeFiles {
   readonly directories?: readonly string[]
 }
 
-export interface Mount {
+export interface ContainerMount {
   /** The mount point in the container: an absolute path without a trailing slash. */
   readonly path: string
   readonly readOnly: boolean
@@ -176,7 +176,7 @@ export interface ContainerConfig extends ContainerLimits {
   readonly sysctls?: { readonly [name: string]: string }
   /** Whether the root file system is read-only, so that only mounts are writable. */
   readonly readOnlyRoot?: boolean
-  readonly mounts?: readonly Mount[]
+  readonly mounts?: readonly ContainerMount[]
   /**
    * Whether the container is expected to exit: a regular init or ephemeral container, or one whose restart
    * policy is not Always.
@@ -338,18 +338,18 @@ export interface RuntimeStatus {
 /** Whether the OOM killer acted on a container's own limit, on its pod's, or because the node was full. */
 export type OomScope = 'limit' | 'pod' | 'node'
 
-export interface Usage {
+export interface FilesystemUsage {
   readonly capacityBytes: number
   readonly usedBytes: number
 }
 
 export interface NodeUsage {
   /** The machine's memory and its working set. */
-  readonly memory: Usage
+  readonly memory: FilesystemUsage
   /** The memory limit and the working set of all pods together. */
-  readonly podsMemory: Usage
+  readonly podsMemory: FilesystemUsage
   /** The one file system that holds both the kubelet's directories and the images. */
-  readonly disk: Usage
+  readonly disk: FilesystemUsage
   /** The part of the disk's use that images take. */
   readonly imageBytes: number
 }

@@ -2,12 +2,12 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { textOf } from '../../std/bytes'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import type { UnixProcess } from '../../userland/shell/running-process'
 import type { ExecResult } from './cri'
 import type { AttachableStreams, OutputSink } from './stream-session'
 
 export type ExecStart =
-  | { readonly ok: true; readonly process: RunningProcess; readonly streams: AttachableStreams }
+  | { readonly ok: true; readonly process: UnixProcess; readonly streams: AttachableStreams }
   | { readonly ok: false; readonly why: string }
 
 const outputMax = 10_240

@@ -1,5 +1,5 @@
 // Adds the exit of a container to the cause record.
-import type { Cause, StepKey, StepObject } from '../../sim/causes'
+import type { EventCause, StepKey, StepObject } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import type { ContainerExit } from './container-state'
 import { type ContainerStatus, containerStartKey } from './cri'
@@ -13,7 +13,7 @@ export function recordExit(
   pod: StepObject,
   { id, config, exitCode, reason }: ContainerStatus,
   { oom, lastOutput }: Pick<ContainerExit, 'oom'> & { readonly lastOutput?: string | undefined },
-): Cause {
+): EventCause {
   const { causes, self } = env
   const text = `reported that {container} exited with code ${exitCode} (${reason})`
   const detail = {
@@ -40,7 +40,7 @@ export function recordExit(
  * Returns `trigger` if something ended the container after its start, such as the kubelet or the
  * user. Otherwise the program ended by itself, which follows from its start.
  */
-function exitCause({ causes }: ProcessEnv, pod: StepObject, key: StepKey, trigger: Cause): Cause {
+function exitCause({ causes }: ProcessEnv, pod: StepObject, key: StepKey, trigger: EventCause): EventCause {
   const start = causes.find(key)
   const step = causes.step(trigger.steps[0] ?? 0)
   if (!step || step.id <= (start.steps[0] ?? 0)) return start

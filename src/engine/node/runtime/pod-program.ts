@@ -1,7 +1,7 @@
 import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { UserFiles } from '../../userland/files/file-system'
-import type { Network } from '../../userland/net/network'
+import type { SocketNetwork } from '../../userland/net/network'
 import { formatComponentLine } from './component-log'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
@@ -19,7 +19,7 @@ export interface PodProgramContext {
   readonly container: ContainerConfig
   /** The command-line arguments after the program's name. */
   readonly args: readonly string[]
-  readonly network: Network
+  readonly network: SocketNetwork
   readonly files: UserFiles
   readonly cpu: Pick<ContainerCpu, 'serve'>
   readonly memory: Pick<MemoryCgroup, 'charge' | 'kill'>

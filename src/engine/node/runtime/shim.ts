@@ -1,4 +1,4 @@
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { guessedGap } from '../../std/gap'
@@ -94,7 +94,7 @@ export function shim(options: ShimOptions): ProcessFactory {
   return (env) => new Shim(env, options)
 }
 
-export class Shim implements Process {
+export class Shim implements MachineProcess {
   readonly network: PodNetworkPlugin
   readonly logs: ContainerLogs
   readonly memory: MachineMemory

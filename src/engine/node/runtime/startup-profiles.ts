@@ -2,7 +2,7 @@ import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { Micros } from '../../sim/time'
 import type { Gap } from '../../std/gap'
 import type { Image } from '../../userland/images/image'
-import type { ContainerConfig, Mount } from './cri'
+import type { ContainerConfig, ContainerMount } from './cri'
 import type { Listener } from './network/sockets'
 
 /**
@@ -120,7 +120,7 @@ function haveSameMounts(
   accessedMounts: ReadonlySet<string>,
 ): boolean {
   const others = other.mounts ?? []
-  const isSame = (a: Mount, b: Mount | undefined) =>
+  const isSame = (a: ContainerMount, b: ContainerMount | undefined) =>
     a.path === b?.path &&
     a.subPath === b.subPath &&
     a.readOnly === b.readOnly &&

@@ -1,7 +1,7 @@
 // Checks an argument against its parameter's type: `evalArg` and `validateType` in `text/template`.
 
 import { fail, type TemplateOperand } from './syntax'
-import { goType, Int, integerOf, kindOf, namedTypeOf, type Value } from './values'
+import { goType, Int, integerOf, kindOf, namedTypeOf, type GoValue } from './values'
 
 const constantNames: { readonly [type: string]: string } = {
   string: 'string',
@@ -11,7 +11,7 @@ const constantNames: { readonly [type: string]: string } = {
 }
 
 /** Converts an argument for a parameter of `type`. `operand` is undefined for a piped value. */
-export function convertArgument(value: Value, type: string, operand?: TemplateOperand): Value {
+export function convertArgument(value: GoValue, type: string, operand?: TemplateOperand): GoValue {
   if (type === 'value') return value
   if (type === 'any') return value ?? null
   const isAssignable = kindOf(value) === type && namedTypeOf(value)?.zero === undefined

@@ -2,13 +2,13 @@
 import { bytesOf } from '../bytes'
 import { goQuote } from '../go-text'
 import { convertArgument } from './arguments'
-import { checkLength, LimitError, nested, spend, spendOnText } from './limits'
+import { checkLength, TemplateLimitError, nested, spend, spendOnText } from './limits'
 import type { Functions, TemplateFunction } from './signature'
 import {
-  type Command,
+  type TemplateCommand,
   fail,
   type Nodes,
-  type Pipe,
+  type TemplatePipe,
   type Positioned,
   type Template,
   TemplateError,
@@ -28,7 +28,7 @@ import {
   kindOf,
   namedTypeOf,
   sortedKeys,
-  type Value,
+  type GoValue,
 } from './values'
 
 interface TemplateOptions {
@@ -66,21 +66,21 @@ export class ExecError extends TemplateError {
 
 /** Whether an error has to reach the caller as it is, without the context of outer templates. */
 export const isLimitError = (error: TemplateError): boolean =>
-  (error instanceof ExecError ? error.reason : error) instanceof LimitError
+  (error instanceof ExecError ? error.reason : error) instanceof TemplateLimitError
 
 /** The value of the dot or of a variable. */
 interface Binding {
-  readonly value: Value
+  readonly value: GoValue
   /** Whether the value's static type is `interface{}`, which error messages then name. */
   readonly isInterface?: boolean
 }
 
 /** A command that is being evaluated. Its operands after the first are arguments. */
 interface Invocation {
-  readonly command: Command
+  readonly command: TemplateCommand
   readonly dot: Binding
   /** The previous command's result. Empty for the first command of a pipeline. */
-  readonly piped: readonly Value[]
+  readonly piped: readonly GoValue[]
 }
 
 type Block = Extract<TemplateNode, { type: 'if' | 'with' | 'range' }>
@@ -94,7 +94,7 @@ type LoopControl = 'break' | 'continue' | undefined
 /** Executes a template. The caller bounds its work with `withLimits`. */
 export function executeTemplate(
   template: Template,
-  data: Value,
+  data: GoValue,
   options: TemplateOptions,
 ): TemplateResult {
   return new Execution(template, options).run({ value: data ?? undefined })
@@ -173,7 +173,7 @@ class Execution {
   }
 
   /** Runs a loop. Returns whether it had any iteration. */
-  #range({ pipe, body }: Block, collection: Value): boolean {
+  #range({ pipe, body }: Block, collection: GoValue): boolean {
     const [itemName, keyName] = pipe.variables.toReversed()
     const count = integerOf(collection)
     if (count !== undefined && keyName) {
@@ -215,8 +215,8 @@ class Execution {
     else this.#variables.push({ name, binding })
   }
 
-  #pipe(pipe: Pipe, dot: Binding): Value {
-    let piped: readonly Value[] = []
+  #pipe(pipe: TemplatePipe, dot: Binding): GoValue {
+    let piped: readonly GoValue[] = []
     for (const command of pipe.commands) {
       if (command.operands[0].type === 'nil') {
         this.#position = command
@@ -229,7 +229,7 @@ class Execution {
     return piped[0]
   }
 
-  #command(invocation: Invocation): Value {
+  #command(invocation: Invocation): GoValue {
     const { command, dot } = invocation
     const [operand] = command.operands
     this.#position = operand
@@ -290,7 +290,7 @@ class Execution {
     return { value: missingKey === 'zero' ? (type?.zero ?? null) : undefined }
   }
 
-  #call(name: string, callee: TemplateFunction, { command, dot, piped }: Invocation): Value {
+  #call(name: string, callee: TemplateFunction, { command, dot, piped }: Invocation): GoValue {
     const { parameters, variadic } = callee
     const written = command.operands.length - 1
     const count = written + piped.length
@@ -298,7 +298,7 @@ class Execution {
       const counts = `${parameters.length} got ${variadic ? written : count}`
       fail(`wrong number of args for ${name}: want ${variadic ? 'at least ' : ''}${counts}`)
     }
-    const args: Value[] = []
+    const args: GoValue[] = []
     for (let index = 0; index < count; index++) {
       const operand = command.operands[index + 1]
       const value = operand ? this.#command(invocationOf(operand, dot)) : piped[0]
@@ -327,7 +327,7 @@ function invocationOf(operand: TemplateOperand, dot: Binding): Invocation {
   return { command: { operands: [operand], at: operand.at, text: operand.text }, dot, piped: [] }
 }
 
-function* entriesOf(collection: Value): Iterable<readonly [key: Value, item: Value]> {
+function* entriesOf(collection: GoValue): Iterable<readonly [key: GoValue, item: GoValue]> {
   const count = integerOf(collection)
   if (count !== undefined) {
     for (let i = 0n; i < count; i++) yield [i, kindOf(collection) === 'int' ? new Int(i) : i]

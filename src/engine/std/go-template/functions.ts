@@ -16,7 +16,7 @@ import {
   namedTypeOf,
   sliceString,
   stringBytes,
-  type Value,
+  type GoValue,
 } from './values'
 
 /** The built-in functions of Go's `text/template`. The executor short-circuits `and` and `or`. */
@@ -49,7 +49,7 @@ export const builtinFunctions: Functions = {
 }
 
 /** Go's `fmt.Sprint`, which puts a space between two values only if neither is a string. */
-function print(args: readonly Value[]): string {
+function print(args: readonly GoValue[]): string {
   return args
     .map((value, index) => {
       const needsSpace =
@@ -59,13 +59,13 @@ function print(args: readonly Value[]): string {
     .join('')
 }
 
-function len(value: Value): Int {
+function len(value: GoValue): Int {
   if (value === undefined) return fail('reflect: call of reflect.Value.Type on zero Value')
   if (value === null) return fail('len of nil pointer')
   return new Int(lengthOf(value) ?? fail(`len of type ${goType(value)}`))
 }
 
-function itemAt(value: Value, key: Value): Value {
+function itemAt(value: GoValue, key: GoValue): GoValue {
   if (isNil(value)) return fail('index of nil pointer')
   if (isDict(value)) {
     if (isNil(key)) return fail('value is nil; should be of type string')
@@ -76,16 +76,16 @@ function itemAt(value: Value, key: Value): Value {
   const index = positionOf(key, length)
   const isString = typeof value === 'string'
   if (index === length) return fail(`reflect: ${isString ? 'string' : 'slice'} index out of range`)
-  return isString ? BigInt(stringBytes(value).charCodeAt(index)) : (value as Value[])[index]
+  return isString ? BigInt(stringBytes(value).charCodeAt(index)) : (value as GoValue[])[index]
 }
 
-function positionOf(key: Value, length: number): number {
+function positionOf(key: GoValue, length: number): number {
   if (isNil(key)) return fail('cannot index slice/array with nil')
   const index = integerOf(key) ?? fail(`cannot index slice/array with type ${goType(key)}`)
   return index < 0 || index > length ? fail(`index out of range: ${index}`) : Number(index)
 }
 
-function sliceOf(value: Value, bounds: readonly Value[]): Value {
+function sliceOf(value: GoValue, bounds: readonly GoValue[]): GoValue {
   if (isNil(value)) return fail('slice of untyped nil')
   if (bounds.length > 3) return fail(`too many slice indexes: ${bounds.length}`)
   const length = lengthOf(value)

@@ -17,7 +17,7 @@ let stepsLeft = Number.POSITIVE_INFINITY
 let depth = 0
 
 /** A template exceeded a limit. Unlike other errors, it names only the innermost template. */
-export class LimitError extends TemplateError {}
+export class TemplateLimitError extends TemplateError {}
 
 /** Runs `work` with a new allowance of steps. Outside of it, steps are not limited. */
 export function withLimits<T>(work: () => T): T {
@@ -32,14 +32,14 @@ export function withLimits<T>(work: () => T): T {
 export function spend(steps: number): void {
   if (steps > 0) stepsLeft -= steps
   if (stepsLeft >= 0) return
-  throw new LimitError(
+  throw new TemplateLimitError(
     `exceeded Kubarium's limit of ${stepsMax} steps; look for a huge loop or value`,
   )
 }
 
 export function checkLength(length: number): void {
   if (length <= lengthMax) return
-  throw new LimitError(`the text exceeds Kubarium's limit of ${lengthMax} characters`)
+  throw new TemplateLimitError(`the text exceeds Kubarium's limit of ${lengthMax} characters`)
 }
 
 /** Accounts for reading or building a string. Call it before building one that may be huge. */
@@ -62,7 +62,7 @@ export function spendOnEncoding(text: string): void {
 export function nested<T>(work: () => T): T {
   if (depth >= depthMax) {
     const hint = 'look for a template that calls itself, or a dict that contains itself'
-    throw new LimitError(`exceeded maximum template depth (${depthMax}); ${hint}`)
+    throw new TemplateLimitError(`exceeded maximum template depth (${depthMax}); ${hint}`)
   }
   spend(8)
   depth++

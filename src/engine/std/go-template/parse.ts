@@ -1,19 +1,19 @@
 import { unquoteGo } from '../go-quotes'
 import { goQuote } from '../go-text'
-import { LimitError, spend } from './limits'
+import { TemplateLimitError, spend } from './limits'
 import type { Functions } from './signature'
 import {
-  type Command,
+  type TemplateCommand,
   isBlank,
   type Nodes,
-  type Pipe,
+  type TemplatePipe,
   type Template,
   TemplateError,
   type TemplateNode,
   type TemplateOperand,
   type TemplateSource,
 } from './syntax'
-import { type Token, tokenizeTemplate } from './tokens'
+import { type TemplateToken, tokenizeTemplate } from './tokens'
 import { Int } from './values'
 
 /**
@@ -27,8 +27,8 @@ export function parseTemplate(
   try {
     return new Parser(source, functions).parse()
   } catch (error) {
-    if (!(error instanceof LimitError)) throw error
-    throw new LimitError(`template: ${source.name}: ${error.message}`)
+    if (!(error instanceof TemplateLimitError)) throw error
+    throw new TemplateLimitError(`template: ${source.name}: ${error.message}`)
   }
 }
 
@@ -50,7 +50,7 @@ const depthMax = 200
 class Parser {
   readonly #source: TemplateSource
   readonly #functions: Functions
-  readonly #tokens: readonly Token[]
+  readonly #tokens: readonly TemplateToken[]
   readonly #defined = new Map<string, Template>()
   #next = 0
   #variables = ['$']
@@ -71,8 +71,8 @@ class Parser {
   }
 
   /** The next token. Throws if it is the lexer's error. */
-  get #token(): Token {
-    const token = this.#tokens[this.#next] as Token
+  get #token(): TemplateToken {
+    const token = this.#tokens[this.#next] as TemplateToken
     if (token.type !== 'error') return token
     const delimiter = this.#tokens.findLast(({ type }) => type === 'open' || type === 'close')
     const start = this.#location(delimiter?.type === 'open' ? delimiter.at : token.at)
@@ -242,17 +242,17 @@ class Parser {
     this.#next++
   }
 
-  #unexpected({ text, at }: Token, context: string): TemplateError {
+  #unexpected({ text, at }: TemplateToken, context: string): TemplateError {
     const quoted = text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text)
     const description = keywordPattern.test(text) ? `<${text}>` : quoted
     return this.#error(at, `unexpected ${description} in ${context}`)
   }
 
-  #pipe(context: string, ends: readonly string[]): Pipe {
+  #pipe(context: string, ends: readonly string[]): TemplatePipe {
     this.#skipSpace()
     const { at } = this.#token
     const { variables, isAssignment } = this.#declaration(context)
-    const commands: Command[] = []
+    const commands: TemplateCommand[] = []
     for (;;) {
       this.#skipSpace()
       const token = this.#token
@@ -270,7 +270,7 @@ class Parser {
   }
 
   /** Parses a pipeline's optional variable prefix: `$x :=`, `$x =`, or `$i, $x :=` in a `range`. */
-  #declaration(context: string): Pick<Pipe, 'variables' | 'isAssignment'> {
+  #declaration(context: string): Pick<TemplatePipe, 'variables' | 'isAssignment'> {
     const found =
       this.#token.type === 'variable' &&
       declarationPattern.exec(this.#source.text.slice(this.#token.at))
@@ -293,7 +293,7 @@ class Parser {
     }
   }
 
-  #command(context: string, stage: number): Command {
+  #command(context: string, stage: number): TemplateCommand {
     const operands: TemplateOperand[] = []
     for (;;) {
       const token = this.#token
@@ -351,11 +351,11 @@ class Parser {
     return this.#fieldChain({ type: 'pipe', pipe, names: [], at, text: `(${pipe.text})` })
   }
 
-  #illegalNumber({ text, at }: Token): never {
+  #illegalNumber({ text, at }: TemplateToken): never {
     throw this.#error(at, `illegal number syntax: ${goQuote(text)}`)
   }
 
-  #identifier({ text, at }: Token): TemplateOperand {
+  #identifier({ text, at }: TemplateToken): TemplateOperand {
     if (text === 'true' || text === 'false') {
       return { type: 'literal', value: text === 'true', at, text }
     }
@@ -366,7 +366,7 @@ class Parser {
     const call = { type: 'function', name: text, at, text } as const
     if (this.#token.type !== 'field') return call
     // `now.Year` means `(now).Year`.
-    const commands: Command[] = [{ operands: [call], at, text }]
+    const commands: TemplateCommand[] = [{ operands: [call], at, text }]
     const pipe = { variables: [], isAssignment: false, commands, at, text }
     return this.#fieldChain({ type: 'pipe', pipe, names: [], at, text })
   }
@@ -388,7 +388,7 @@ class Parser {
     return { ...operand, names, text, at }
   }
 
-  #unquote({ text, at }: Token): string {
+  #unquote({ text, at }: TemplateToken): string {
     if (text.startsWith('`')) return text.slice(1, -1).replaceAll('\r', '')
     const unquoted = unquoteGo(text.slice(1, -1), text[0] as string)
     if (unquoted === undefined) throw this.#error(at, 'invalid syntax')

@@ -10,7 +10,7 @@ import {
   itemsOf,
   sortedKeys,
   stringBytes,
-  type Value,
+  type GoValue,
 } from './values'
 
 interface Verb {
@@ -32,7 +32,7 @@ const verbSteps = 24
  * Go's `fmt.Sprintf`, including its markers for bad arguments, such as `%!d(MISSING)` and `%!(EXTRA
  * …)`.
  */
-export function sprintf(format: string, args: readonly Value[]): string {
+export function sprintf(format: string, args: readonly GoValue[]): string {
   let next = 0
   let isReordered = false
   const number = (part: string) => Number(part === '*' ? integerOf(args[next++]) : part)
@@ -65,10 +65,10 @@ export function sprintf(format: string, args: readonly Value[]): string {
   return `${text}%!(EXTRA ${args.slice(next).map(describe).join(', ')})`
 }
 
-const describe = (value: Value): string =>
+const describe = (value: GoValue): string =>
   isNil(value) ? '<nil>' : `${goType(value)}=${formatTemplateValue(value)}`
 
-function formatVerb(value: Value, verb: Verb): string {
+function formatVerb(value: GoValue, verb: Verb): string {
   const { letter, flags, width, precision = 0 } = verb
   if (!(Math.abs(width) <= widthMax))
     return `%!(BADWIDTH)${formatVerb(value, { ...verb, width: 0 })}`
@@ -85,8 +85,8 @@ function formatVerb(value: Value, verb: Verb): string {
 }
 
 /** Formats a value like `%#v`. */
-function goSyntax(value: Value): string {
-  const format = (item: Value) => (isNil(item) ? 'interface {}(nil)' : nested(() => goSyntax(item)))
+function goSyntax(value: GoValue): string {
+  const format = (item: GoValue) => (isNil(item) ? 'interface {}(nil)' : nested(() => goSyntax(item)))
   const parts = isDict(value)
     ? sortedKeys(value).map((key) => `${format(key)}:${format(value[key])}`)
     : itemsOf(value)?.map(format)
@@ -106,7 +106,7 @@ function pad(text: string, { flags, width }: Verb): string {
 }
 
 /** Undefined if the verb doesn't apply to the value's type. */
-function scalarText(value: Value, verb: Verb): string | undefined {
+function scalarText(value: GoValue, verb: Verb): string | undefined {
   const { letter, flags } = verb
   if (isNil(value)) return letter === 'v' ? '<nil>' : undefined
   if (typeof value === 'string') return stringText(value, verb)

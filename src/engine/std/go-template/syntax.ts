@@ -14,36 +14,36 @@ export type TemplateOperand = Positioned &
     | { readonly type: 'field'; readonly names: readonly string[] }
     | { readonly type: 'variable'; readonly name: string; readonly names: readonly string[] }
     | { readonly type: 'function'; readonly name: string }
-    | { readonly type: 'pipe'; readonly pipe: Pipe; readonly names: readonly string[] }
+    | { readonly type: 'pipe'; readonly pipe: TemplatePipe; readonly names: readonly string[] }
   )
 
-export interface Command extends Positioned {
+export interface TemplateCommand extends Positioned {
   readonly operands: readonly [TemplateOperand, ...TemplateOperand[]]
 }
 
 /** A pipeline of commands, optionally assigned to variables: `$x := .a | len`. */
-export interface Pipe extends Positioned {
+export interface TemplatePipe extends Positioned {
   readonly variables: readonly string[]
   /**
    * Whether the pipeline assigns to existing variables (`=`) instead of declaring new ones (`:=`).
    */
   readonly isAssignment: boolean
-  readonly commands: readonly Command[]
+  readonly commands: readonly TemplateCommand[]
 }
 
 export type TemplateNode =
   | { readonly type: 'text'; readonly text: string }
-  | { readonly type: 'print'; readonly pipe: Pipe }
+  | { readonly type: 'print'; readonly pipe: TemplatePipe }
   | {
       readonly type: 'if' | 'with' | 'range'
-      readonly pipe: Pipe
+      readonly pipe: TemplatePipe
       readonly body: Nodes
       readonly elseBody: Nodes
     }
   | {
       readonly type: 'template'
       readonly name: string
-      readonly pipe: Pipe | undefined
+      readonly pipe: TemplatePipe | undefined
       readonly position: Positioned
     }
   | { readonly type: 'break' | 'continue' }

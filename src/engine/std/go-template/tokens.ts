@@ -1,7 +1,7 @@
 import { goQuote } from '../go-text'
 import { spend } from './limits'
 
-export interface Token {
+export interface TemplateToken {
   readonly type:
     | 'text'
     | 'open'
@@ -21,7 +21,7 @@ export interface Token {
   readonly at: number
 }
 
-const actionTokenPatterns: readonly (readonly [Token['type'], RegExp])[] = [
+const actionTokenPatterns: readonly (readonly [TemplateToken['type'], RegExp])[] = [
   ['close', /(?:[ \t\r\n]+-)?\}\}/y],
   ['space', /[ \t\r\n]+/y],
   ['field', /\.[\p{L}_][\p{L}\p{N}_]*/uy],
@@ -54,9 +54,9 @@ const isSpace = (char: string | undefined): boolean =>
  * Splits a template into tokens, like the lexer of Go's `text/template/parse`. `{{-` and `-}}` trim
  * the adjacent whitespace from text tokens. The last token has the type `end` or `error`.
  */
-export function tokenizeTemplate(template: string): readonly Token[] {
+export function tokenizeTemplate(template: string): readonly TemplateToken[] {
   spend(25 * tokenSteps)
-  const tokens: Token[] = []
+  const tokens: TemplateToken[] = []
   let at = 0
   for (;;) {
     const open = template.indexOf('{{', at)
@@ -76,10 +76,10 @@ export function tokenizeTemplate(template: string): readonly Token[] {
   }
 }
 
-const error = (text: string, at: number): Token => ({ type: 'error', text, at })
+const error = (text: string, at: number): TemplateToken => ({ type: 'error', text, at })
 
 /** Returns the closing delimiter of a comment, or an error. */
-function skipComment(template: string, start: number): Token {
+function skipComment(template: string, start: number): TemplateToken {
   spend(tokenSteps)
   const at = template.indexOf('*/', start + 2) + 2
   if (at < start) return error('unclosed comment', start)
@@ -88,7 +88,7 @@ function skipComment(template: string, start: number): Token {
 }
 
 /** Appends the tokens of an action. Returns its closing delimiter, or an error. */
-function readAction(template: string, start: number, tokens: Token[]): Token {
+function readAction(template: string, start: number, tokens: TemplateToken[]): TemplateToken {
   let depth = 0
   for (let at = start; ;) {
     spend(tokenSteps)
@@ -102,7 +102,7 @@ function readAction(template: string, start: number, tokens: Token[]): Token {
   }
 }
 
-function readToken(template: string, at: number): Token {
+function readToken(template: string, at: number): TemplateToken {
   for (const [type, pattern] of actionTokenPatterns) {
     pattern.lastIndex = at
     if (!pattern.test(template)) continue

@@ -9,10 +9,10 @@ import type { Functions } from './signature'
  * A number is a `float64`. Null is a nil `interface{}`, and undefined is the zero `reflect.Value`.
  * A string holds invalid UTF-8 as `losslessTextOf` decodes it.
  */
-export type Value = unknown
+export type GoValue = unknown
 
 /** A Go map with string keys. Read it with `Object.hasOwn`, and write it with `setOwn`. */
-export type Dict = { [key: string]: Value }
+export type Dict = { [key: string]: GoValue }
 
 /** Go's `int`. A function that expects one rejects an `int64`. */
 export class Int {
@@ -31,9 +31,9 @@ interface NamedType {
   /** The value's methods. One named `String` makes it a `fmt.Stringer`. */
   readonly methods?: Functions
   /** The zero value of the elements. Undefined if their type is `interface{}`. */
-  readonly zero?: Value
+  readonly zero?: GoValue
   /** Returns the data that stands for the value in JSON. */
-  readonly marshal?: () => Value
+  readonly marshal?: () => GoValue
 }
 
 const namedType = Symbol('namedType')
@@ -41,14 +41,14 @@ const namedType = Symbol('namedType')
 export const withType = <T extends object>(value: T, type: NamedType): T =>
   Object.defineProperty(value, namedType, { value: type, configurable: true })
 
-export const namedTypeOf = (value: Value): NamedType | undefined =>
+export const namedTypeOf = (value: GoValue): NamedType | undefined =>
   (value as { [namedType]?: NamedType } | undefined)?.[namedType]
 
-export const isNil = (value: Value): value is null | undefined =>
+export const isNil = (value: GoValue): value is null | undefined =>
   value === undefined || value === null
 
 /** The name of a value's `reflect.Kind`. */
-export function kindOf(value: Value): string {
+export function kindOf(value: GoValue): string {
   if (isNil(value)) return 'invalid'
   if (typeof value === 'string') return 'string'
   if (typeof value === 'boolean') return 'bool'
@@ -59,7 +59,7 @@ export function kindOf(value: Value): string {
   return namedTypeOf(value)?.kind ?? 'map'
 }
 
-export const isDict = (value: Value): value is Dict => kindOf(value) === 'map'
+export const isDict = (value: GoValue): value is Dict => kindOf(value) === 'map'
 
 const defaultTypes: { readonly [kind: string]: string } = {
   invalid: '<nil>',
@@ -68,18 +68,18 @@ const defaultTypes: { readonly [kind: string]: string } = {
 }
 
 /** Formats a value's type like Go's `%T`. */
-export function goType(value: Value): string {
+export function goType(value: GoValue): string {
   if (value instanceof Uint8Array) return '[]uint8'
   const kind = kindOf(value)
   return namedTypeOf(value)?.name ?? defaultTypes[kind] ?? kind
 }
 
 /** The value of an `int` or an `int64`. Undefined for other types. */
-export const integerOf = (value: Value): bigint | undefined =>
+export const integerOf = (value: GoValue): bigint | undefined =>
   typeof value === 'bigint' ? value : value instanceof Int ? value.value : undefined
 
 /** The items of a slice. Undefined for other kinds. */
-export function itemsOf(value: Value): readonly Value[] | undefined {
+export function itemsOf(value: GoValue): readonly GoValue[] | undefined {
   if (!Array.isArray(value) && !(value instanceof Uint8Array)) return undefined
   spend(value.length)
   return Array.isArray(value) ? value : Array.from(value, BigInt)
@@ -102,7 +102,7 @@ export function sortedKeys(dict: Dict): string[] {
 /** Builds a map with one entry for each item. */
 export function dictOf<T>(
   items: readonly T[],
-  toEntry: (item: T, index: number) => [string, Value],
+  toEntry: (item: T, index: number) => [string, GoValue],
 ): Dict {
   spend(items.length * 12)
   return Object.fromEntries(items.map(toEntry))
@@ -119,19 +119,19 @@ export const sliceString = (text: string, start: number, end?: number): string =
   losslessTextOf(stringBytes(text).slice(start, end))
 
 /** Go's `len`. Undefined for a value that has no length. */
-export function lengthOf(value: Value): number | undefined {
+export function lengthOf(value: GoValue): number | undefined {
   if (typeof value === 'string') return stringBytes(value).length
   if (Array.isArray(value) || value instanceof Uint8Array) return value.length
   return isDict(value) ? keysOf(value).length : undefined
 }
 
-export function isTrue(value: Value): boolean {
+export function isTrue(value: GoValue): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value)
   return value instanceof Int ? value.value !== 0n : lengthOf(value) !== 0
 }
 
 /** Copies JSON data, with whole numbers as `int64`, as Kubernetes decodes unstructured objects. */
-export function fromUnstructured(data: unknown): Value {
+export function fromUnstructured(data: unknown): GoValue {
   if (typeof data !== 'object' || data === null) {
     return Number.isInteger(data) ? BigInt(data as number) : data
   }
@@ -141,7 +141,7 @@ export function fromUnstructured(data: unknown): Value {
 }
 
 /** Formats a value like Go's `%v`, or with another verb that `format` applies to each scalar. */
-export function formatTemplateValue(value: Value, format = formatScalar): string {
+export function formatTemplateValue(value: GoValue, format = formatScalar): string {
   const shown = namedTypeOf(value)?.methods?.String?.run() ?? value
   spend(2)
   const isBytes = shown instanceof Uint8Array
@@ -153,8 +153,8 @@ export function formatTemplateValue(value: Value, format = formatScalar): string
   return text
 }
 
-function formatCollection(value: object, format: (scalar: Value) => string): string {
-  const formatItem = (item: Value) => (isNil(item) ? '<nil>' : formatTemplateValue(item, format))
+function formatCollection(value: object, format: (scalar: GoValue) => string): string {
+  const formatItem = (item: GoValue) => (isNil(item) ? '<nil>' : formatTemplateValue(item, format))
   const parts = isDict(value)
     ? sortedKeys(value).map((key) => `${formatItem(key)}:${formatItem(value[key])}`)
     : Object.values(value).map(formatItem)
@@ -164,6 +164,6 @@ function formatCollection(value: object, format: (scalar: Value) => string): str
   return Array.isArray(value) ? `[${text}]` : isDict(value) ? `map[${text}]` : `{${text}}`
 }
 
-function formatScalar(value: Value): string {
+function formatScalar(value: GoValue): string {
   return typeof value === 'number' ? goFloat(value) : String(integerOf(value) ?? value ?? '<nil>')
 }

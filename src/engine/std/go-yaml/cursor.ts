@@ -1,7 +1,7 @@
 export class YamlError extends Error {}
 
 /** A position in YAML text whose line breaks are LF. Lines and columns count from 0. */
-export class Cursor {
+export class YamlCursor {
   offset = 0
   line = 0
   column = 0

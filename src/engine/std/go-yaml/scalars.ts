@@ -1,6 +1,6 @@
 // Finds the end of a scalar by go-yaml's rules. The `yaml` package then unescapes and folds it.
 import { CST } from 'yaml'
-import type { Cursor } from './cursor'
+import type { YamlCursor } from './cursor'
 
 export const DOCUMENT_MARKER = /(?<![^\n])(?:---|\.\.\.)(?![^ \t\n])/y
 const BLOCK_WORD = /(?!#)(?:[^ \t\n:]|:(?=[^ \t\n]))+/y
@@ -13,7 +13,7 @@ const decode = (token: CST.FlowScalar | CST.BlockScalar): string =>
   CST.resolveAsScalar(token, false, () => {}).value
 
 /** Reads an unquoted scalar, which continues on each line that is indented by more than `indent`. */
-export function readPlain(cursor: Cursor, indent: number, isFlow: boolean): string {
+export function readPlain(cursor: YamlCursor, indent: number, isFlow: boolean): string {
   let source = ''
   for (let gap = ''; !cursor.isAt(DOCUMENT_MARKER);) {
     const word = cursor.take(isFlow ? FLOW_WORD : BLOCK_WORD)
@@ -31,7 +31,7 @@ export function readPlain(cursor: Cursor, indent: number, isFlow: boolean): stri
 }
 
 /** Reads a quoted scalar, which continues up to the closing quote at any indentation. */
-export function readQuoted(cursor: Cursor): string {
+export function readQuoted(cursor: YamlCursor): string {
   const quote = cursor.take(/./y)
   let source = quote
   while (cursor.character !== quote || cursor.isAt(/''/y)) {
@@ -44,7 +44,7 @@ export function readQuoted(cursor: Cursor): string {
   return decode({ type, offset: 0, indent: 0, source: source + cursor.take(/./y) })
 }
 
-function readEscape(cursor: Cursor): string {
+function readEscape(cursor: YamlCursor): string {
   if (cursor.isAt(NO_CODE_POINT)) cursor.fail('found invalid Unicode character escape code')
   if (cursor.isAt(ESCAPE)) return cursor.take(ESCAPE).replace("\\'", "'")
   if (cursor.isAt(/\\[xuU]/y)) cursor.fail('did not find expected hexdecimal number')
@@ -52,7 +52,7 @@ function readEscape(cursor: Cursor): string {
 }
 
 /** Reads a scalar that starts with `|` or `>`, in a collection that is indented by `indent`. */
-export function readBlock(cursor: Cursor, indent: number): string {
+export function readBlock(cursor: YamlCursor, indent: number): string {
   const header = cursor.take(/.(?:[+-]\d?|\d[+-]?)?/y)
   if (header.includes('0')) cursor.fail('found an indentation indicator equal to 0')
   cursor.take(/[ \t]*(?:#[^\n]*)?/y)

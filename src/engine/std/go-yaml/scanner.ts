@@ -1,4 +1,4 @@
-import { Cursor, YamlError } from './cursor'
+import { YamlCursor, YamlError } from './cursor'
 import { DOCUMENT_MARKER, readBlock, readPlain, readQuoted } from './scalars'
 
 type Indicator = '-' | '?' | ':' | ',' | '[' | ']' | '{' | '}' | '*' | '&' | '!' | '%'
@@ -6,7 +6,7 @@ type Indicator = '-' | '?' | ':' | ',' | '[' | ']' | '{' | '}' | '*' | '&' | '!'
 type Structure = '---' | '...' | 'list' | 'map' | 'dedent' | 'end'
 export type TokenType = Indicator | Structure | 'plain' | 'string'
 
-interface Token extends Readonly<Pick<Cursor, 'offset' | 'line' | 'column'>> {
+interface Token extends Readonly<Pick<YamlCursor, 'offset' | 'line' | 'column'>> {
   type: TokenType
   text: string
   /** The offset after the token. An unquoted scalar includes the white space that follows it. */
@@ -25,7 +25,7 @@ const FLOW_INDICATOR = /-(?![^ \t\n])|[?:,[\]{}]/y
  * next token is a key. That decides which of two errors is reported, and on which line.
  */
 export class Scanner {
-  readonly #cursor: Cursor
+  readonly #cursor: YamlCursor
   readonly #queue: Token[] = []
   /** The columns of the open block collections. */
   readonly #indents: number[] = []
@@ -34,7 +34,7 @@ export class Scanner {
   #canStartKey = true
 
   constructor(text: string) {
-    this.#cursor = new Cursor(text)
+    this.#cursor = new YamlCursor(text)
   }
 
   peek(): Token {

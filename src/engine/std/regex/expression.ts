@@ -1,11 +1,11 @@
 import { type Bytes, bytesOf, textOf } from '../bytes'
 import { type CompiledPattern, Matcher } from './matcher'
 import { PerlParser } from './perl-syntax'
-import { type Step, StepCompiler } from './steps'
+import { type RegexStep, StepCompiler } from './steps'
 import {
   BadExpression,
   type Boundary,
-  type Part,
+  type RegexNode,
   PosixParser,
   type Syntax,
   sequence,
@@ -162,19 +162,19 @@ export class Expression {
   }
 }
 
-function withBoundaries(part: Part, whole: ExpressionOptions['whole']): Part {
+function withBoundaries(part: RegexNode, whole: ExpressionOptions['whole']): RegexNode {
   if (!whole) return part
   const before: Boundary = whole === 'line' ? 'text begin' : 'no word before'
   const after: Boundary = whole === 'line' ? 'text end' : 'no word after'
   return sequence([{ is: 'border', border: before }, part, { is: 'border', border: after }])
 }
 
-function requiredOf(part: Part): Bytes {
+function requiredOf(part: RegexNode): Bytes {
   const last = part.is === 'sequence' ? part.parts.findLast(({ is }) => is === 'character') : part
   return last?.is === 'character' && last.code < 0x80 ? String.fromCharCode(last.code) : ''
 }
 
-function literalPrefixOf(steps: readonly Step[]): Bytes {
+function literalPrefixOf(steps: readonly RegexStep[]): Bytes {
   let prefix = ''
   for (const step of steps) {
     if (step.do === 'save') continue

@@ -1,7 +1,7 @@
 import type { Bytes } from '../bytes'
 import { setContains } from './bracket'
 import { characterAt, isWordCode, widthOf } from './characters'
-import type { Step } from './steps'
+import type { RegexStep } from './steps'
 import type { Boundary } from './syntax'
 
 /**
@@ -34,7 +34,7 @@ let visited = new Uint32Array(1 << 12)
 let stamp = 0
 
 export interface CompiledPattern {
-  readonly steps: readonly Step[]
+  readonly steps: readonly RegexStep[]
   readonly forks: number
   readonly groups: number
   readonly isMultiline: boolean
@@ -147,7 +147,7 @@ export class Matcher {
       }
       trail: for (;;) {
         if (++this.#steps > this.stepsMax) return longest
-        const step = steps[next++] as Step
+        const step = steps[next++] as RegexStep
         switch (step.do) {
           case 'character': {
             if (index >= this.end) break trail

@@ -4,7 +4,7 @@ import {
   BadExpression,
   type Boundary,
   nestingMax,
-  type Part,
+  type RegexNode,
   type Syntax,
   sequence,
 } from './syntax'
@@ -86,7 +86,7 @@ export class PerlParser {
     this.#flags = new Set([ignoreCase ? 'i' : '', isMultiline ? 'm' : '', dotAll ? 's' : ''])
   }
 
-  parse(): Part {
+  parse(): RegexNode {
     const part = this.#choice()
     return this.#at < this.#source.length ? this.#fail('close') : part
   }
@@ -111,14 +111,14 @@ export class PerlParser {
     return found ?? undefined
   }
 
-  #choice(): Part {
+  #choice(): RegexNode {
     const parts = [this.#sequence()]
     while (this.#skip('|')) parts.push(this.#sequence())
-    return parts.length === 1 ? (parts[0] as Part) : { is: 'choice', parts }
+    return parts.length === 1 ? (parts[0] as RegexNode) : { is: 'choice', parts }
   }
 
-  #sequence(): Part {
-    const parts: Part[] = []
+  #sequence(): RegexNode {
+    const parts: RegexNode[] = []
     for (;;) {
       this.#skipIgnored()
       const current = this.#source[this.#at]
@@ -143,7 +143,7 @@ export class PerlParser {
     }
   }
 
-  #repeat(part: Part): Part {
+  #repeat(part: RegexNode): RegexNode {
     this.#skipIgnored()
     const range = this.#isQuoted ? undefined : this.#quantifier()
     if (!range) return part
@@ -151,7 +151,7 @@ export class PerlParser {
     const isPossessive = this.#isPcre && this.#skip('+')
     const isLazy = !isPossessive && this.#skip('?') !== this.#flags.has('U')
     if (this.#quantifier()) this.#fail('nested')
-    const repeat: Part = { is: 'repeat', part, min, max, isLazy }
+    const repeat: RegexNode = { is: 'repeat', part, min, max, isLazy }
     return isPossessive ? { is: 'atomic', part: repeat } : repeat
   }
 
@@ -169,7 +169,7 @@ export class PerlParser {
     return max < min ? this.#fail('order') : [min, max]
   }
 
-  #atom(): Part {
+  #atom(): RegexNode {
     if (this.#isQuoted) return this.#literal(this.#next())
     if (this.#quantifier()) this.#fail('operand')
     if (this.#skip('(')) return this.#parenthesis()
@@ -188,11 +188,11 @@ export class PerlParser {
     return this.#source[this.#at++]?.codePointAt(0) ?? 0
   }
 
-  #literal(code: number): Part {
+  #literal(code: number): RegexNode {
     return { is: 'character', code, ignoreCase: this.#flags.has('i') }
   }
 
-  #parenthesis(): Part {
+  #parenthesis(): RegexNode {
     if (!this.#skip('?')) return this.#capture(undefined)
     const [, name] = this.#read(/^(?:P?<|')(\w+)[>']/) ?? []
     if (name) return this.#capture(name)
@@ -210,7 +210,7 @@ export class PerlParser {
    * Parses a group that PCRE supports and Go's `regexp` does not, such as `(?>…)`. Undefined if no
    * such group starts at the current position.
    */
-  #pcreGroup(): Part | undefined {
+  #pcreGroup(): RegexNode | undefined {
     if (this.#skip('>')) return { is: 'atomic', part: this.#body() }
     if (this.#skip('#')) {
       while (!this.#skip(')')) if (this.#at++ >= this.#source.length) this.#fail('open')
@@ -223,14 +223,14 @@ export class PerlParser {
     return { is: 'look', part: this.#body(), isBehind: behind === '<', isNegated: sign === '!' }
   }
 
-  #capture(name: string | undefined): Part {
+  #capture(name: string | undefined): RegexNode {
     const number = ++this.groups
     if (name) this.names.set(number, name)
     return { is: 'group', part: this.#body(), number }
   }
 
   /** Parses the body of a group, up to and including its closing parenthesis. */
-  #body(flags = this.#flags): Part {
+  #body(flags = this.#flags): RegexNode {
     if (++this.#depth > nestingMax) this.#fail('depth')
     const outer = this.#flags
     this.#flags = flags
@@ -241,13 +241,13 @@ export class PerlParser {
     return part
   }
 
-  #reference(key: string): Part {
+  #reference(key: string): RegexNode {
     const number = [...this.names].find(([, name]) => name === key)?.[0] ?? Number(key)
     if (!(number >= 1 && number <= this.groups)) this.#fail('reference')
     return { is: 'same', number }
   }
 
-  #escape(): Part {
+  #escape(): RegexNode {
     const border = borders.get(this.#source[this.#at] ?? '')
     if (border) {
       this.#at++

@@ -1,6 +1,6 @@
 import type { CharacterSet } from './bracket'
 import { otherCase } from './characters'
-import { BadExpression, type Boundary, nestingMax, type Part } from './syntax'
+import { BadExpression, type Boundary, nestingMax, type RegexNode } from './syntax'
 
 interface Fork {
   readonly do: 'fork'
@@ -40,7 +40,7 @@ interface Atomic {
  * One instruction of a compiled regular expression. `to` and `or` are indexes into the list of
  * steps.
  */
-export type Step =
+export type RegexStep =
   | { readonly do: 'character'; readonly code: number; readonly other: number }
   | { readonly do: 'any' }
   | { readonly do: 'set'; readonly set: CharacterSet }
@@ -68,25 +68,25 @@ const depthMax = 6 * nestingMax
 
 /** Compiles the syntax tree of a regular expression to the matcher's steps. */
 export class StepCompiler {
-  readonly steps: Step[] = []
+  readonly steps: RegexStep[] = []
   readonly #ignoreCase: boolean
   #parts = 0
   #depth = 0
   forks = 0
 
-  constructor(part: Part, ignoreCase: boolean) {
+  constructor(part: RegexNode, ignoreCase: boolean) {
     this.#ignoreCase = ignoreCase
     this.#compile(part)
     this.#add({ do: 'found' })
   }
 
-  #add<S extends Step>(step: S): S {
+  #add<S extends RegexStep>(step: S): S {
     if (this.steps.length >= stepsMax) throw new BadExpression('Regular expression too big')
     this.steps.push(step)
     return step
   }
 
-  #compile(part: Part): void {
+  #compile(part: RegexNode): void {
     if (++this.#parts > partsMax || ++this.#depth > depthMax) {
       throw new BadExpression('Regular expression too big')
     }
@@ -146,7 +146,7 @@ export class StepCompiler {
     return this.#add({ do: 'fork', to: this.steps.length + 1, or: 0, number, isLoop })
   }
 
-  #choice(parts: readonly Part[]): void {
+  #choice(parts: readonly RegexNode[]): void {
     const ends: { to: number }[] = []
     parts.forEach((part, i) => {
       const isLast = i === parts.length - 1
@@ -158,7 +158,7 @@ export class StepCompiler {
     for (const end of ends) end.to = this.steps.length
   }
 
-  #repeat({ part, min, max, isLazy }: Extract<Part, { is: 'repeat' }>): void {
+  #repeat({ part, min, max, isLazy }: Extract<RegexNode, { is: 'repeat' }>): void {
     for (let i = 0; i < min; i++) this.#compile(part)
     const isUnbounded = max === Number.POSITIVE_INFINITY
     const forks: Fork[] = []

@@ -20,18 +20,18 @@ export type Boundary =
  * A node of a regular expression's syntax tree. `same` is a back reference, and `look` is a
  * lookahead or lookbehind.
  */
-export type Part =
+export type RegexNode =
   | { readonly is: 'character'; readonly code: number; readonly ignoreCase?: boolean }
   | { readonly is: 'any' }
   | { readonly is: 'set'; readonly set: CharacterSet }
   | { readonly is: 'border'; readonly border: Boundary }
-  | { readonly is: 'group'; readonly part: Part; readonly number: number }
+  | { readonly is: 'group'; readonly part: RegexNode; readonly number: number }
   | { readonly is: 'same'; readonly number: number }
-  | { readonly is: 'sequence'; readonly parts: readonly Part[] }
-  | { readonly is: 'choice'; readonly parts: readonly Part[] }
+  | { readonly is: 'sequence'; readonly parts: readonly RegexNode[] }
+  | { readonly is: 'choice'; readonly parts: readonly RegexNode[] }
   | {
       readonly is: 'repeat'
-      readonly part: Part
+      readonly part: RegexNode
       readonly min: number
       readonly max: number
       /** Whether the repetition matches as few times as possible. */
@@ -39,12 +39,12 @@ export type Part =
     }
   | {
       readonly is: 'look'
-      readonly part: Part
+      readonly part: RegexNode
       readonly isBehind: boolean
       readonly isNegated: boolean
     }
   /** An atomic group, `(?>…)`: the matcher doesn't backtrack into it once it has matched. */
-  | { readonly is: 'atomic'; readonly part: Part }
+  | { readonly is: 'atomic'; readonly part: RegexNode }
   /** PCRE's `\K`, which resets the start of the match to the current position. */
   | { readonly is: 'keep' }
 
@@ -120,24 +120,24 @@ export class PosixParser {
     this.#isExtended = syntax.kind === 'extended'
   }
 
-  parse(): Part {
+  parse(): RegexNode {
     if (this.#syntax.kind === 'fixed') return sequence(this.#source.map(character))
     const part = this.#choice()
     if (this.#at < this.#source.length) throw new BadExpression('Unmatched ) or \\)')
     return part
   }
 
-  #choice(): Part {
+  #choice(): RegexNode {
     const parts = [this.#sequence()]
     while (this.#isAt('|')) {
       this.#consume('|')
       parts.push(this.#sequence())
     }
-    return parts.length === 1 ? (parts[0] as Part) : { is: 'choice', parts }
+    return parts.length === 1 ? (parts[0] as RegexNode) : { is: 'choice', parts }
   }
 
-  #sequence(): Part {
-    const parts: Part[] = []
+  #sequence(): RegexNode {
+    const parts: RegexNode[] = []
     for (;;) {
       const isFirst = parts.length === 0
       if (this.#at >= this.#source.length || this.#isAt('|')) break
@@ -163,7 +163,7 @@ export class PosixParser {
     return true
   }
 
-  #applyQuantifiers(atom: Part, isFirst: boolean): Part {
+  #applyQuantifiers(atom: RegexNode, isFirst: boolean): RegexNode {
     let part = atom
     for (let count = 0; ; count++) {
       if (count > nestingMax) throw new BadExpression('Regular expression too big')
@@ -208,7 +208,7 @@ export class PosixParser {
     return [min, max]
   }
 
-  #atom(isFirst: boolean): Part {
+  #atom(isFirst: boolean): RegexNode {
     const current = this.#source[this.#at] as string
     if (this.#consume('(')) return this.#group()
     this.#at++
@@ -239,7 +239,7 @@ export class PosixParser {
     return this.#at >= this.#source.length || this.#isAt('|') || this.#isAt(')')
   }
 
-  #group(): Part {
+  #group(): RegexNode {
     const number = ++this.groups
     if (++this.#depth > nestingMax) throw new BadExpression('Regular expression too big')
     const part = this.#choice()
@@ -249,7 +249,7 @@ export class PosixParser {
     return { is: 'group', part, number }
   }
 
-  #escape(): Part {
+  #escape(): RegexNode {
     const letter = this.#source[this.#at]
     if (letter === undefined) throw new BadExpression('Trailing backslash')
     this.#at++
@@ -266,7 +266,7 @@ export class PosixParser {
     return set ? { is: 'set', set } : character(letter)
   }
 
-  #bracket(): Part {
+  #bracket(): RegexNode {
     const { ignoreCase = false, isAwk, escapes = {} } = this.#syntax
     const all = isAwk ? { ...escapes, '\\': '\\', ']': ']', '/': '/', '"': '"', '-': '-' } : escapes
     const bracket = parseBracket(this.#source, this.#at, { ignoreCase, escapes: all })
@@ -276,10 +276,10 @@ export class PosixParser {
   }
 }
 
-function character(text: string): Part {
+function character(text: string): RegexNode {
   return { is: 'character', code: text.codePointAt(0) as number }
 }
 
-export function sequence(parts: readonly Part[]): Part {
-  return parts.length === 1 ? (parts[0] as Part) : { is: 'sequence', parts }
+export function sequence(parts: readonly RegexNode[]): RegexNode {
+  return parts.length === 1 ? (parts[0] as RegexNode) : { is: 'sequence', parts }
 }

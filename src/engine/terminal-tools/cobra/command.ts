@@ -30,7 +30,7 @@ export interface CommandInterface {
  * A command or a group of subcommands, such as `get`, `rollout` or `rollout status`. The
  * counterpart of `cobra.Command`. `Call` has what the program's commands work with.
  */
-export interface Command<Call> extends CommandInterface {
+export interface CobraCommand<Call> extends CommandInterface {
   readonly commands?: readonly this[]
   /**
    * Runs the command and returns its exit code; no return value means 0. The command fails by
@@ -40,10 +40,10 @@ export interface Command<Call> extends CommandInterface {
 }
 
 /** Commands by their path below the program's name, such as `member list`. */
-export type CommandTable<Call> = { readonly [path: string]: Omit<Command<Call>, 'name'> }
+export type CommandTable<Call> = { readonly [path: string]: Omit<CobraCommand<Call>, 'name'> }
 
 /** Builds the tree of a table's commands, with a group for each path's leading words. */
-export function commandTree<Call>(name: string, table: CommandTable<Call>): Command<Call> {
+export function commandTree<Call>(name: string, table: CommandTable<Call>): CobraCommand<Call> {
   const subtables = new Map<string, CommandTable<Call>>()
   for (const [path, command] of Object.entries(table)) {
     const [first = '', ...rest] = path.split(' ')

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { defineFlags } from '../../std/pflag/flags'
-import { type Command, commandTree } from './command'
+import { type CobraCommand, commandTree } from './command'
 import { type Cli, findCommand, unknownCommandMessage } from './dispatch'
 
-const cli: Cli<Command<never>> = {
+const cli: Cli<CobraCommand<never>> = {
   root: commandTree('tool', {
     'member add': { flags: defineFlags({ bool: 'learner', string: 'urls' }) },
     'member list': { aliases: ['ls'] },

@@ -8,7 +8,7 @@ import { goQuote } from '../../std/go-text'
 import { defineFlags, type Flag, type Flags, impliedValueOf } from '../../std/pflag/flags'
 import { type FlagError, parseFlagSet } from '../../std/pflag/parse'
 import type { Output } from '../../userland/shell/streams'
-import type { Command } from './command'
+import type { CobraCommand } from './command'
 import { CliFailure } from './failure'
 import { definedFlagsGap } from './flag-gaps'
 
@@ -54,7 +54,7 @@ const helpFlags = defineFlags({ bool: 'h|help' })
  * COMMAND` means `COMMAND --help`. Throws a `CliFailure` for an unknown command, or an invalid or
  * refused flag.
  */
-export function* parseCommandLine<C extends Command<never>>(
+export function* parseCommandLine<C extends CobraCommand<never>>(
   cli: Cli<C>,
   args: readonly string[],
   errors: Output,
@@ -69,7 +69,7 @@ export function* parseCommandLine<C extends Command<never>>(
 }
 
 /** Returns the gap that `parseCommandLine` would throw or return. Any value may be a placeholder. */
-export function commandLineGap<C extends Command<never>>(
+export function commandLineGap<C extends CobraCommand<never>>(
   cli: Cli<C>,
   args: readonly string[],
 ): Gap | undefined {
@@ -83,7 +83,7 @@ export function commandLineGap<C extends Command<never>>(
   }
 }
 
-function readCommandLine<C extends Command<never>>(
+function readCommandLine<C extends CobraCommand<never>>(
   cli: Cli<C>,
   args: readonly string[],
   adjust = (flag: Flag) => flag,
@@ -112,7 +112,7 @@ function readCommandLine<C extends Command<never>>(
  * get pods`. As in cobra, a flag that isn't defined yet takes the next argument as its value, but
  * here not if that is a subcommand.
  */
-export function findCommand<C extends Command<never>>(
+export function findCommand<C extends CobraCommand<never>>(
   { root, globalFlags }: Cli<C>,
   args: readonly string[],
 ): FoundCommand<C> {
@@ -146,7 +146,7 @@ export const isSpellingOf = ({ name, short }: Flag, arg: string): boolean =>
   arg === `--${name}` || arg === `-${short}`
 
 /** Returns cobra's message for a word that is none of the root's commands, with similar names. */
-export function unknownCommandMessage(root: Command<never>, word: string): string {
+export function unknownCommandMessage(root: CobraCommand<never>, word: string): string {
   const similar = (root.commands ?? []).filter(
     ({ name }) => name.startsWith(word) || editDistance(name, word) <= suggestionDistanceMax,
   )

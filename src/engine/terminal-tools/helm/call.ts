@@ -2,24 +2,24 @@ import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { goQuote } from '../../std/go-text'
 import type { Flags } from '../../std/pflag/flags'
-import type { Command as CobraCommand } from '../cobra/command'
+import type { CobraCommand } from '../cobra/command'
 import { CliFailure, reword } from '../cobra/failure'
 import { Client } from '../kubectl/client'
-import type { Environment, Server } from '../kubectl/environment'
+import type { Environment, ServerHandle } from '../kubectl/environment'
 import { resolveKubeContext } from '../kubectl/kubeconfig'
 import { HelmError } from './chart/error'
 import { messageOf } from './errors'
-import { connectionFlags, readSettings, type Settings } from './settings'
+import { connectionFlags, readSettings, type HelmSettings } from './settings'
 
 const userAgent = 'Helm/4.2.0'
 
 type ServerVersion = { readonly [field in 'gitVersion' | 'major' | 'minor']: string }
 
 /** One invocation of a Helm command: its operands, flags and settings, and a lazy API client. */
-export class Call {
+export class HelmCall {
   readonly env: Environment
   readonly flags: Flags
-  readonly settings: Settings
+  readonly settings: HelmSettings
   readonly #connection: Flags
   #client: Client | undefined
   #namespace: string
@@ -92,7 +92,7 @@ export class Call {
   }
 }
 
-function withUserAgent(server: Server): Server {
+function withUserAgent(server: ServerHandle): ServerHandle {
   return {
     ...server,
     send: (request) => server.send({ ...request, userAgent }),
@@ -100,7 +100,7 @@ function withUserAgent(server: Server): Server {
   }
 }
 
-export interface Command extends CobraCommand<Call> {
+export interface HelmCommand extends CobraCommand<HelmCall> {
   readonly short: string
   /** The number of operands. Without `max`, there is no limit. Undefined if it takes none. */
   readonly args?: readonly [min: number, max?: number]

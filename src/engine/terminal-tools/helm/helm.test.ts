@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { completeHelm } from '../workstation/helm-program'
-import type { Command } from './call'
+import type { HelmCommand } from './call'
 import { commands } from './commands'
 
-const namesOf = (all?: readonly Command[]) => all?.map(({ name }) => name).sort()
+const namesOf = (all?: readonly HelmCommand[]) => all?.map(({ name }) => name).sort()
 
 it('completes exactly the commands that exist', () => {
   const complete = (...words: string[]) => completeHelm(words, '')

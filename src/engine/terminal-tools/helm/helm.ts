@@ -11,8 +11,8 @@ import {
 } from '../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../cobra/failure'
 import type { Environment } from '../kubectl/environment'
-import type { Command } from './call'
-import { Call } from './call'
+import type { HelmCommand } from './call'
+import { HelmCall } from './call'
 import { commands } from './commands'
 import { hubGap } from './commands/search'
 import { messageOf } from './errors'
@@ -21,7 +21,7 @@ import { helpOf, usageLine } from './help'
 import { addBuiltIn } from './repository/built-in'
 import { ociError, schemeOf } from './repository/getter'
 
-const root: Command = {
+const root: HelmCommand = {
   name: 'helm',
   short: 'Helm installs packages of manifests, called charts. An installed chart is a release.',
   examples: `${addBuiltIn}\nhelm search repo\nhelm install demo kubarium/web\nhelm create mine`,
@@ -30,7 +30,7 @@ const root: Command = {
 
 const unsimulatedCommands = ['completion', 'plugin', 'push', 'registry', 'verify']
 
-const helm: Cli<Command> = {
+const helm: Cli<HelmCommand> = {
   root,
   globalFlags,
   describeUnknownCommand(word, { command }) {
@@ -61,7 +61,7 @@ export function runHelm(env: Environment, args: readonly string[]): Task<number>
 
 function* run(env: Environment, args: readonly string[]): Task<void> {
   const { command, path, flags, gap } = yield* parseCommandLine(helm, args, env.errors)
-  const call = new Call(env, flags)
+  const call = new HelmCall(env, flags)
   if (flags.is('help') || !command.run) {
     yield* call.print(helpOf(command, path))
     return
@@ -76,7 +76,7 @@ function* run(env: Environment, args: readonly string[]): Task<void> {
 }
 
 /** Returns the message of Helm's `require` package. Undefined if the count is valid. */
-function validateOperandCount({ args = [0, 0] }: Command, count: number): string | undefined {
+function validateOperandCount({ args = [0, 0] }: HelmCommand, count: number): string | undefined {
   const [min, max = Number.POSITIVE_INFINITY] = args
   const plural = (n: number) => `${n} argument${n === 1 ? '' : 's'}`
   if (count >= min && count <= max) return undefined

@@ -2,15 +2,15 @@
 
 import { compareText } from '../../std/go-text'
 import type { Flag } from '../../std/pflag/flags'
-import type { Command } from './call'
+import type { HelmCommand } from './call'
 import { globalFlags } from './flags'
 
 /** Returns a line such as `helm install [NAME] [CHART] [flags]`. */
-export function usageLine({ usage, run }: Command, path: string): string {
+export function usageLine({ usage, run }: HelmCommand, path: string): string {
   return run ? `${path}${usage ? ` ${usage}` : ''} [flags]` : `${path} [command]`
 }
 
-export function helpOf(command: Command, path: string): string {
+export function helpOf(command: HelmCommand, path: string): string {
   const { name, short, aliases, examples, commands = [], flags = [] } = command
   const sections = {
     Usage: [usageLine(command, path)],

@@ -5,7 +5,7 @@ import type { Flag } from '../../std/pflag/flags'
 import { CliFailure } from '../cobra/failure'
 import { compactJson } from '../kubectl/printers/json'
 import { yamlText } from '../kubectl/printers/yaml'
-import type { Call } from './call'
+import type { HelmCall } from './call'
 import { stringFlag } from './flags'
 
 export const outputFlag: Flag = stringFlag('output', 'the format: table, json or yaml', {
@@ -14,14 +14,14 @@ export const outputFlag: Flag = stringFlag('output', 'the format: table, json or
 })
 
 /** Returns the value of `--output`. Throws if it is not a format. */
-export function outputFormat({ flags }: Call): 'table' | 'json' | 'yaml' {
+export function outputFormat({ flags }: HelmCall): 'table' | 'json' | 'yaml' {
   const format = flags.text('output')
   if (format === 'table' || format === 'json' || format === 'yaml') return format
   throw new CliFailure(`invalid argument "${format}" for "-o, --output" flag: invalid format type`)
 }
 
 /** Prints JSON data in the format of `--output`. `table` is the text for the default format. */
-export function* printOutput(call: Call, data: unknown, table: string): Task<void> {
+export function* printOutput(call: HelmCall, data: unknown, table: string): Task<void> {
   const format = outputFormat(call)
   if (format === 'table') yield* call.print(table)
   else yield* call.print(format === 'json' ? `${compactJson(data)}\n` : yamlText(data))

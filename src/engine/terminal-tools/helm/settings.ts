@@ -5,7 +5,7 @@ import type { Environment } from '../kubectl/environment'
 import { globalFlags as kubectlFlags } from '../kubectl/interface/interface'
 
 /** The settings by the names of their variables, such as `HELM_REPOSITORY_CONFIG`. */
-export type Settings = ReturnType<typeof readSettings>
+export type HelmSettings = ReturnType<typeof readSettings>
 
 export function readSettings({ variables }: Environment, flags: Flags) {
   const read = (variable: string, flag = '') =>
@@ -38,7 +38,7 @@ export function readSettings({ variables }: Environment, flags: Flags) {
 }
 
 /** Translates the connection settings to kubectl's flags, which its kubeconfig loader reads. */
-export function connectionFlags(settings: Settings, kubeconfig: string): Flags {
+export function connectionFlags(settings: HelmSettings, kubeconfig: string): Flags {
   const pairs: readonly (readonly [name: string, value: string])[] = [
     ['kubeconfig', kubeconfig],
     ['server', settings.HELM_KUBEAPISERVER],

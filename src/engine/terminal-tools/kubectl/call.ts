@@ -1,7 +1,7 @@
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import type { Flags } from '../../std/pflag/flags'
-import type { Command as CobraCommand } from '../cobra/command'
+import type { CobraCommand } from '../cobra/command'
 import { CliFailure } from '../cobra/failure'
 import { Client } from './client'
 import type { Environment } from './environment'

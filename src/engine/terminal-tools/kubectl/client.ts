@@ -2,7 +2,7 @@ import type { Status } from '../../api/generated/meta-v1'
 import { fieldGap, unsimulatedPodFields } from '../../api/kinds/pod/unsimulated-fields'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import {
-  type ApiResource,
+  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   findKind,
@@ -20,12 +20,12 @@ import { parseGoDuration } from '../../std/go-duration'
 import type { Flags } from '../../std/pflag/flags'
 import { CliFailure } from '../cobra/failure'
 import { resolveAddress, resolveImpersonation } from './credentials'
-import type { Environment, Server } from './environment'
+import type { Environment, ServerHandle } from './environment'
 import { bodyOf, ServerFailure } from './failure'
 import type { ResolvedContext } from './kubeconfig'
 import { clusterFieldsGap } from './unsimulated-flags'
 
-export interface ObjectList<T extends KubeObject = KubeObject> {
+export interface KubectlList<T extends KubeObject = KubeObject> {
   readonly apiVersion?: string
   readonly kind?: string
   readonly metadata: {
@@ -47,14 +47,14 @@ export interface ObjectLocation {
  * to cli-runtime's `resource.Helper` together with client-go's discovery client.
  */
 export class Client {
-  readonly server: Server
+  readonly server: ServerHandle
   /** The API server's URL, such as `https://load-balancer:6443`. */
   readonly url: string
   readonly #env: Environment
   readonly #flags: Flags
   /** The gap of the kubeconfig's unsimulated fields. Undefined if it sets none. */
   readonly #gap: Gap | undefined
-  #resources: readonly ApiResource[] | undefined
+  #resources: readonly ResourceVersionInfo[] | undefined
   /** The warnings printed so far. Each distinct warning is printed only once. */
   readonly #warnings = new Set<string>()
   /** The number of printed warnings that came from the API server, as opposed to kubectl itself. */
@@ -154,7 +154,7 @@ export class Client {
       const continuation: { readonly [name: string]: string } = continueToken
         ? { continue: continueToken }
         : {}
-      const list: ObjectList<T> = yield* this.request<ObjectList<T>>({
+      const list: KubectlList<T> = yield* this.request<KubectlList<T>>({
         method: 'GET',
         path,
         query: { limit: '500', ...query, ...continuation },
@@ -168,7 +168,7 @@ export class Client {
   }
 
   /** Returns all resources that the API server serves. Discovery runs at most once per command. */
-  *resources(): Task<readonly ApiResource[]> {
+  *resources(): Task<readonly ResourceVersionInfo[]> {
     if (this.#resources) return this.#resources
     const core = yield* this.request<Discovery>(discoveryRequest('/api'))
     const groups = yield* this.request<Discovery>(discoveryRequest('/apis'))
@@ -186,7 +186,7 @@ export class Client {
    * Resolves a resource type that the user typed, such as `po`. Throws if the server has no such
    * type.
    */
-  *resource(typeName: string): Task<ApiResource> {
+  *resource(typeName: string): Task<ResourceVersionInfo> {
     const all = yield* this.resources()
     const found = findResource(all, typeName)
     if (found) {
@@ -200,7 +200,7 @@ export class Client {
    * Warns if a short name matches several resources. For example, `ev` matches the events of two
    * API groups.
    */
-  *#warnIfAmbiguous(all: readonly ApiResource[], found: ApiResource, typeName: string): Task<void> {
+  *#warnIfAmbiguous(all: readonly ResourceVersionInfo[], found: ResourceVersionInfo, typeName: string): Task<void> {
     if (!found.shortNames.includes(typeName)) return
     for (const other of all) {
       if (!other.isPreferred || !other.shortNames.includes(typeName)) continue
@@ -222,12 +222,12 @@ export class Client {
   /**
    * Returns the resource that serves a kind. Undefined if the API server doesn't serve the kind.
    */
-  *kind(apiVersion: string, kind: string): Task<ApiResource | undefined> {
+  *kind(apiVersion: string, kind: string): Task<ResourceVersionInfo | undefined> {
     return findKind(yield* this.resources(), apiVersion, kind)
   }
 }
 
-function withImpersonation(server: Server, impersonate: Impersonation): Server {
+function withImpersonation(server: ServerHandle, impersonate: Impersonation): ServerHandle {
   return {
     send: (request) => server.send({ ...request, impersonate }),
     watch: (request, sink) => server.watch({ ...request, impersonate }, sink),

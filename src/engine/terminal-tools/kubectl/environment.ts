@@ -73,7 +73,7 @@ export interface Environment extends GapRecorder {
    */
   patchSchemaOf?(resource: ResourceRef, builtIn: TypeNode | undefined): Task<TypeNode | undefined>
   /** Returns a handle to an API server. No connection is opened until a request is sent. */
-  dial(address: ServerAddress): Server
+  dial(address: ServerAddress): ServerHandle
 }
 
 /** How a command that changes objects has ended. */
@@ -100,7 +100,7 @@ export interface ServerAddress {
  * A client-side handle to an API server. Open watches and connections are closed when the command
  * ends.
  */
-export interface Server {
+export interface ServerHandle {
   send<T = unknown>(request: ApiRequest): Future<ApiResponse<T>>
   /** Opens a streaming request: a watch, or a followed pod log. */
   watch(request: ApiRequest, sink: WatchSink): WatchHandle

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { WatchSink } from '../../client/transport'
 import { Future, type Task } from '../../sim/task'
-import type { Environment, Server } from './environment'
+import type { Environment, ServerHandle } from './environment'
 import { runKubectl } from './kubectl'
 
 /** Returns a deeply frozen copy of a value, so that a mutation throws. */
@@ -61,7 +61,7 @@ function kubectl(line: string, handle = respond, kubeconfig?: string) {
     watches: new Set<WatchSink>(),
     interrupt: undefined as (() => void) | undefined,
   }
-  const server: Server = {
+  const server: ServerHandle = {
     send<T>(request: ApiRequest) {
       const response = new Future<ApiResponse<T>>()
       response.resolve(frozenCopy(handle(request)) as ApiResponse<T>)

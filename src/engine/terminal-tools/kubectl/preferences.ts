@@ -19,7 +19,7 @@ export interface CommandDefaults {
   readonly options?: readonly Option[]
 }
 
-export interface Alias extends CommandDefaults {
+export interface KubectlAlias extends CommandDefaults {
   readonly name: string
   readonly prependArgs?: readonly string[]
   readonly appendArgs?: readonly string[]
@@ -30,7 +30,7 @@ export interface Preferences {
   readonly kind?: string
   readonly apiVersion?: string
   readonly defaults?: readonly CommandDefaults[] | null
-  readonly aliases?: readonly Alias[] | null
+  readonly aliases?: readonly KubectlAlias[] | null
   readonly [field: string]: unknown
 }
 
@@ -61,7 +61,7 @@ export function preferencesFor(env: Environment, args: readonly string[]): Prefe
 
 /** Returns the arguments that an alias expands to. */
 export function expandAlias(
-  { command, prependArgs = [], appendArgs = [] }: Alias,
+  { command, prependArgs = [], appendArgs = [] }: KubectlAlias,
   rest: readonly string[],
 ) {
   return [...command.split(' '), ...prependArgs, ...rest, ...appendArgs]

@@ -6,7 +6,7 @@ import { bytesOf } from '../../std/bytes'
 import { encodeUrlPart } from '../../std/url-query'
 import { reasonPhrases } from '../../userland/net/statuses'
 import type { Output } from '../../userland/shell/streams'
-import { type Environment, type Server, type ServerAddress, userAgent } from './environment'
+import { type Environment, type ServerHandle, type ServerAddress, userAgent } from './environment'
 import { klogHeader } from './writing/log'
 
 /** The verbosity from which each part is logged. */
@@ -73,9 +73,9 @@ export function withRequestLog(env: Environment, level: number): Environment {
 
 /** Calls `onRequest` for each request, and its result with the response or the stream's start. */
 function observe(
-  server: Server,
+  server: ServerHandle,
   onRequest: (request: ApiRequest) => (response: ApiResponse) => void,
-): Server {
+): ServerHandle {
   const begin = (request: ApiRequest) => {
     let onResponse: ReturnType<typeof onRequest> | undefined = onRequest(request)
     return (response: ApiResponse) => {

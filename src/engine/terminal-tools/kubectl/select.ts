@@ -2,7 +2,7 @@
 // `resource.Builder`.
 import { matchesLabels, parseLabelSelector } from '../../api/machinery/selectors'
 import type { KubeObject } from '../../api/object'
-import { type ApiResource, inCategory, nameOf } from '../../client/discovery'
+import { type ResourceVersionInfo, inCategory, nameOf } from '../../client/discovery'
 import type { Task } from '../../sim/task'
 import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
@@ -12,7 +12,7 @@ import { type ManifestObject, readManifests } from './manifest'
 
 /** One object that a command acts on. cli-runtime's `resource.Info`. */
 export interface Target {
-  readonly resource: ApiResource
+  readonly resource: ResourceVersionInfo
   /** The object's namespace, or `''` for a cluster-scoped object. */
   readonly namespace: string
   readonly name: string
@@ -34,7 +34,7 @@ export interface Target {
  * `pod/web svc/web` or `deploy,svc`.
  */
 export interface ResourceSelection {
-  readonly resource: ApiResource
+  readonly resource: ResourceVersionInfo
   /** The names of the selected objects. Undefined if the arguments name only the resource type. */
   readonly names?: readonly string[]
 }
@@ -68,7 +68,7 @@ export function* parseResourceArgs(
   }
   const [types = '', ...names] = args
   if (types === '') return []
-  const resources: ApiResource[] = []
+  const resources: ResourceVersionInfo[] = []
   for (const type of types.split(',')) {
     const members = inCategory(yield* call.client.resources(), type)
     if (members.length > 0) resources.push(...members)
@@ -165,7 +165,7 @@ function labelSelectorOf({ command, flags }: Call): string {
 const hasFlag = ({ command }: Call, name: string) =>
   command.flags?.some((flag) => flag.name === name) ?? false
 
-function* listTargets(call: Call, resource: ApiResource, query: Query): Task<readonly Target[]> {
+function* listTargets(call: Call, resource: ResourceVersionInfo, query: Query): Task<readonly Target[]> {
   const isClusterWide =
     !resource.namespaced || (hasFlag(call, 'all-namespaces') && call.flags.is('all-namespaces'))
   const items = yield* call.client.list(resource, isClusterWide ? undefined : call.namespace, query)
@@ -223,7 +223,7 @@ function* resourceOf(
   { client, env }: Call,
   { apiVersion = '', kind = '' }: KubeObject,
   index: number,
-): Task<ApiResource | undefined> {
+): Task<ResourceVersionInfo | undefined> {
   try {
     return yield* client.kind(apiVersion, kind)
   } catch (error) {

@@ -3,7 +3,7 @@ import type { ApiResponse, WatchEvent } from '../../client/request'
 import { Channel, firstOf, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Call } from './call'
-import type { ObjectList } from './client'
+import type { KubectlList } from './client'
 
 export interface WatchedObject {
   readonly resource: ResourceRef
@@ -42,7 +42,7 @@ export function* watchObject<T>(
   let exists = false
   while (true) {
     const query = { fieldSelector }
-    const list = yield* call.client.request<ObjectList>({ method: 'GET', path, query })
+    const list = yield* call.client.request<KubectlList>({ method: 'GET', path, query })
     const [object] = list.items
     if (object) {
       const result = yield* onEvent({ type: exists ? 'MODIFIED' : 'ADDED', object })

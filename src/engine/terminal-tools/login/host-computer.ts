@@ -13,12 +13,12 @@ import { machineFiles } from '../../userland/files/machine-files'
 import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
 import { machineIds } from '../../userland/linux/machine-ids'
 import type { Download } from '../../userland/net/download'
-import type { Network } from '../../userland/net/network'
+import type { SocketNetwork } from '../../userland/net/network'
 import type { Cgroup } from '../../userland/shell/cpu/cgroup'
 import { defaultHardware, type Hardware } from '../../userland/shell/hardware'
 import type { CommandRecording, Computer, Program } from '../../userland/shell/process'
 import { type PidNamespace, ProcessTable } from '../../userland/shell/process-table'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import type { UnixProcess } from '../../userland/shell/running-process'
 import { systemMounts } from '../../userland/shell/system-files'
 import { isCommonProgram, isMistakenName, missingProgramGap } from './missing-program-gap'
 
@@ -43,7 +43,7 @@ export interface UserTools extends Pick<Computer, 'adviceForHost' | 'adviceForMi
 export interface HostOptions extends UserTools {
   readonly commands: CommandRecorder
   readonly hostname: string
-  readonly network: Network
+  readonly network: SocketNetwork
   /** The programs to install in addition to the standard Linux programs, by name. */
   readonly programs: { readonly [name: string]: Program }
   /** Undefined for a namespace that starts at PID 1. */
@@ -55,7 +55,7 @@ export class HostComputer implements Computer {
   readonly hostname: string
   readonly files: FileSystem
   readonly processes: ProcessTable
-  readonly network: Network
+  readonly network: SocketNetwork
   readonly cgroup: Cgroup
   readonly kernel: LinuxKernel
   readonly download: Computer['download']
@@ -79,7 +79,7 @@ export class HostComputer implements Computer {
     this.cgroup = createUserCgroup(env)
     this.#programs = { ...programs, ...extraPrograms }
     this.files = machineFiles(env)
-    const spawn = (process: RunningProcess) => void env.spawn(process.run())
+    const spawn = (process: UnixProcess) => void env.spawn(process.run())
     this.processes = new ProcessTable(this, spawn, options.pidNamespace)
     const { systemUUID } = machineIds(env.self.machine, 0)
     for (const mount of systemMounts(this, true, systemUUID)) this.files.mount(mount)

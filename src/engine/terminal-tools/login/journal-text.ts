@@ -1,7 +1,7 @@
 import { formatTime, monthNames } from '../../api/machinery/time'
 import { machineIds } from '../../userland/linux/machine-ids'
 import { bootHeader } from '../../userland/shell/journal-path'
-import type { Journal, JournalLine } from './systemd'
+import type { SystemdJournal, JournalLine } from './systemd'
 
 interface UnitQuery {
   readonly machine: string
@@ -10,13 +10,13 @@ interface UnitQuery {
 }
 
 /** Formats a unit's last lines of the current boot, as `systemctl status` prints them. */
-export function unitJournalText(journal: Journal, { machine, unit, count }: UnitQuery): string {
+export function unitJournalText(journal: SystemdJournal, { machine, unit, count }: UnitQuery): string {
   const lines = journal.lines.filter((line) => line.unit === unit).slice(-count)
   return lines.map((line) => formatLine(machine, line)).join('')
 }
 
 /** Formats all boots of a machine's systemd journal, as the file that `journalctl` reads. */
-export function journalText(journal: Journal, machine: string): string {
+export function journalText(journal: SystemdJournal, machine: string): string {
   return journal.boots
     .flatMap(({ bootCount, lines }) => [
       bootHeader(machineIds(machine, bootCount).bootID.replaceAll('-', '')),

@@ -1,7 +1,7 @@
 import { HostPidNamespace } from '../../node/runtime/resources/machine-pids'
 import type { ProcessEnv } from '../../sim/process'
 import { once } from '../../userland/images/bases/base'
-import type { Network } from '../../userland/net/network'
+import type { SocketNetwork } from '../../userland/net/network'
 import { machineProgramPrefix } from '../../userland/shell/execute'
 import { lazyPrograms } from '../../userland/shell/lazy-program'
 import type { ListedProcess } from '../../userland/shell/listed-process'
@@ -18,7 +18,7 @@ type Programs = { readonly [name: string]: Program }
  * The cluster-specific settings of the environment that a user gets after logging in to a machine.
  */
 export interface LoginOptions {
-  readonly network: (env: ProcessEnv) => Network
+  readonly network: (env: ProcessEnv) => SocketNetwork
   /** Creates the programs that depend on the cluster, such as `kubectl` and `kubeadm`. */
   readonly programs: (env: ProcessEnv) => Programs
   /** The cluster's IPv4 pod CIDR, such as `10.244.0.0/16`. */

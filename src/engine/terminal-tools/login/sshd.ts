@@ -1,6 +1,6 @@
 import { AttachableStreams } from '../../node/runtime/stream-session'
 import type { StreamEnd } from '../../sim/network'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { root } from '../../userland/files/user'
 import { defaultPath } from '../../userland/shell/execute'
 import type { Program } from '../../userland/shell/process'
@@ -23,7 +23,7 @@ export function sshd(createComputer: CreateComputer): ProcessFactory {
   return (env) => new Sshd(env, createComputer)
 }
 
-export class Sshd implements Process {
+export class Sshd implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #createComputer: CreateComputer
   /** Undefined before the first login. */

@@ -18,7 +18,7 @@ import { hardwareOf, lacksCapability } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import { initialNamespaceIds } from '../../userland/shell/namespaces'
 import type { Computer } from '../../userland/shell/process'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import type { UnixProcess } from '../../userland/shell/running-process'
 import { ignoredByDefault, type Signal } from '../../userland/shell/signals'
 import { type Sshd, sessionProcessName } from './sshd'
 import { systemdOf, type UnitState } from './systemd'
@@ -102,7 +102,7 @@ function containerProcesses(computer: Computer, container: RunningContainer, shi
   if (processes.length === 0) return [mainProcess(computer, container, shimPid)]
   const outerPid = (pid: number) =>
     processes.some((process) => process.pid === pid) ? container.machinePidOf(pid) : shimPid
-  return processes.map((process: RunningProcess) =>
+  return processes.map((process: UnixProcess) =>
     daemon(computer, {
       pid: outerPid(process.pid),
       parent: outerPid(process.parent),

@@ -39,7 +39,7 @@ export interface Systemd {
   reload(): void
   /** Stops a unit. The unit is not restarted until `start` is called. */
   stop(name: string): void
-  readonly journal: Journal
+  readonly journal: SystemdJournal
 }
 
 export interface JournalLine {
@@ -64,7 +64,7 @@ const bootsMax = 10
  * A machine's persistent systemd journal: the log lines of its units, by boot. When the current boot
  * exceeds `bootLinesMax` lines, its older half is dropped.
  */
-export class Journal {
+export class SystemdJournal {
   #boots: readonly JournalBoot[] = []
   #lines: JournalLine[] = []
 

@@ -16,7 +16,7 @@ export interface UnitFile {
 }
 
 /** The settings of a service, from its unit file and drop-ins. */
-export interface Service {
+export interface SystemdService {
   /** The values of `ExecStart`. A valid service has exactly one. */
   readonly commands: readonly string[]
   readonly environment: readonly string[]
@@ -78,7 +78,7 @@ function assignmentsOf(text: string): (readonly [name: string, value: string])[]
   return Array.from(lines, ([, name = '', value = '']) => [name, value.trim()])
 }
 
-export function parseService(unitFiles: readonly UnitFile[]): Service {
+export function parseService(unitFiles: readonly UnitFile[]): SystemdService {
   const settings = new Map<string, string[]>()
   for (const [name, value] of unitFiles.flatMap(({ text }) => assignmentsOf(text))) {
     // An empty value resets a list.
@@ -96,7 +96,7 @@ export function parseService(unitFiles: readonly UnitFile[]): Service {
 }
 
 /** Returns a service's command line. systemd reads the environment files at every start. */
-export function expandCommand(service: Service, files: UserFiles): readonly string[] {
+export function expandCommand(service: SystemdService, files: UserFiles): readonly string[] {
   const fromFiles = service.environmentFiles
     .flatMap((path) => assignmentsOf(readText(files, path) ?? ''))
     .map(([name, value]) => [name, value.replace(/^(["'])(.*)\1$/, '$2')] as const)

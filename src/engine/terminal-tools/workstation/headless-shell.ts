@@ -6,7 +6,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import type { Jobs } from '../../userland/shell/language/jobs'
 import { runWithoutTerminal } from '../../userland/shell/language/start'
 import type { Computer } from '../../userland/shell/process'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import type { UnixProcess } from '../../userland/shell/running-process'
 import { type Input, outputTo } from '../../userland/shell/streams'
 
 const ctrlC = '\x03'
@@ -38,7 +38,7 @@ export interface HeadlessShellOptions {
  */
 export class HeadlessShell implements Input {
   readonly #options: HeadlessShellOptions
-  #process: RunningProcess | undefined
+  #process: UnixProcess | undefined
   #input: Bytes = ''
   #inputAvailable = new Future<void>()
   #interrupted = new Future<void>()
@@ -87,7 +87,7 @@ export class HeadlessShell implements Input {
    * Resolves the pending result after the shell's machine has stopped. The line fails, as with
    * `ssh`, unless its own program stopped the machine.
    */
-  abort(message: string, stoppedBy: RunningProcess | undefined): void {
+  abort(message: string, stoppedBy: UnixProcess | undefined): void {
     this.#stderr += message
     this.#resolveResult(stoppedBy && stoppedBy.group === this.#process?.group ? 0 : 255)
   }
@@ -121,7 +121,7 @@ export class HeadlessShell implements Input {
     const shell = this.#process
     const { processes } = this.#options.computer
     const jobs = this.#jobTable?.all.flatMap((job) => job.processes) ?? []
-    const isForeground = (process: RunningProcess | undefined): boolean => {
+    const isForeground = (process: UnixProcess | undefined): boolean => {
       if (!shell || process === shell || process?.group !== shell.group) return false
       if (this.#jobs.has(process.pid) || jobs.includes(process)) return false
       return process.parent === shell.pid || isForeground(processes.find(process.parent))

@@ -4,13 +4,13 @@ import { textOf } from '../../std/bytes'
 import { startChild } from '../../userland/shell/child'
 import type { Process, Program } from '../../userland/shell/process'
 import { destinationOf, type Output } from '../../userland/shell/streams'
-import type { Environment, Server, ServerAddress } from '../kubectl/environment'
+import type { Environment, ServerHandle, ServerAddress } from '../kubectl/environment'
 import { readUrl } from './read-url'
 import { kubectlModule } from './shell-modules'
 import { terminalObservers } from './terminal-observer'
 
 /** Returns a handle to the API server at an address. */
-export type Dial = (address: ServerAddress) => Server
+export type Dial = (address: ServerAddress) => ServerHandle
 
 /**
  * The callbacks that receive kubectl's result for each manifest object as structured data. They are
@@ -102,7 +102,7 @@ export function environmentOf(process: Process, dial: Dial): Environment {
  * Wraps a server handle so that its watches and connections are closed when the process exits, for
  * any reason.
  */
-function bindToProcess({ computer, pid, isTyped }: Process, server: Server): Server {
+function bindToProcess({ computer, pid, isTyped }: Process, server: ServerHandle): ServerHandle {
   const process = computer.processes.find(pid)
   const { exited } = process ?? {}
   const guard =

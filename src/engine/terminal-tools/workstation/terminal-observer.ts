@@ -2,7 +2,7 @@ import type { ConnectionFrame, Listing, PodStream } from '../../client/connectio
 import type { ApiRequest } from '../../client/request'
 import type { Process, Terminal } from '../../userland/shell/process'
 import { keyboardOf } from '../../userland/shell/programs/text/terminal-streams'
-import type { Environment, Server } from '../kubectl/environment'
+import type { Environment, ServerHandle } from '../kubectl/environment'
 
 export type ObserverFrame = Extract<ConnectionFrame, { readonly type: 'listing' | 'streams' }>
 
@@ -29,7 +29,7 @@ export class TerminalObserver {
     }
   }
 
-  #observe(process: Process, server: Server): Server {
+  #observe(process: Process, server: ServerHandle): ServerHandle {
     return {
       ...server,
       watch: (request, sink) => {

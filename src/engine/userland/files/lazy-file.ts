@@ -1,5 +1,5 @@
 // Files whose content is costly to generate and rarely read, such as certificates.
-import type { FileContent, OpenFile } from '../../api/pki/files'
+import type { FileContent, PkiFileReader } from '../../api/pki/files'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import type { UserFiles } from './file-system'
 import { type FileMetadata, type FileNode, newFile, type RegularFile } from './node'
@@ -25,7 +25,7 @@ export function newLazyFile(source: FileContent, metadata?: Partial<FileMetadata
  * Returns a function that reads files without generating a lazy file's content: it returns the
  * file's source, or the text of any other file.
  */
-export function lazyReader(files: UserFiles): OpenFile {
+export function lazyReader(files: UserFiles): PkiFileReader {
   return (path) => {
     const opened = files.open(path, 'read')
     if (!opened.ok || opened.value.node.type !== 'file') return undefined

@@ -10,7 +10,7 @@ export const keepaliveTimeout = (idleSeconds = 0, intervalSeconds = 0, probes = 
  * ends hold this object. It closes when either end closes it or exits, or when a request on it
  * fails. A machine that dies closes nothing.
  */
-export class Connection {
+export class TcpConnection {
   /** Unique among the connections of the client's address. */
   readonly id: string
   /** Private, because the network freezes the messages that carry a connection. */

@@ -7,7 +7,7 @@ import type { HopSink } from '../../lab/traffic/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
-import type { Connection } from './connection'
+import type { TcpConnection } from './connection'
 import type { RequestChain } from './request-chain'
 
 export type { HopSink }
@@ -57,7 +57,7 @@ export interface HttpRequest {
    */
   readonly connectTimeout?: Micros | undefined
   /** The connection that the client keeps. Undefined if it opens one for this request alone. */
-  readonly connection?: Connection | undefined
+  readonly connection?: TcpConnection | undefined
 }
 
 /**
@@ -135,7 +135,7 @@ export interface ProtocolMessage {
   /** Identifies the connection: all messages sent over one connection have the same value. */
   readonly session: string
   /** Set if the server should learn when the session ends. Its `id` is then the `session`. */
-  readonly connection?: Connection | undefined
+  readonly connection?: TcpConnection | undefined
   readonly text: string
   /** The trace of a received message. Undefined if it is not traced. */
   readonly trace?: HopSink
@@ -144,14 +144,14 @@ export interface ProtocolMessage {
 }
 
 /** A transport protocol. Each has its own space of port numbers. */
-export type Transport = 'tcp' | 'udp' | 'sctp'
+export type IpProtocol = 'tcp' | 'udp' | 'sctp'
 
-export const transportOf = ({ protocolMessage }: NetworkPayload): Transport =>
+export const transportOf = ({ protocolMessage }: NetworkPayload): IpProtocol =>
   protocolMessage?.protocol === 'udp' || protocolMessage?.protocol === 'sctp'
     ? protocolMessage.protocol
     : 'tcp'
 
-export const connectionOf = ({ http, protocolMessage }: NetworkPayload): Connection | undefined =>
+export const connectionOf = ({ http, protocolMessage }: NetworkPayload): TcpConnection | undefined =>
   (http ?? protocolMessage)?.connection
 
 /**
@@ -163,7 +163,7 @@ export interface PortService {
    * The transport protocol, TCP by default. Services with different protocols can share a port
    * number.
    */
-  readonly protocol?: Transport
+  readonly protocol?: IpProtocol
   /** Whether the port is bound to 127.0.0.1, so that packets to the pod's address are refused. */
   readonly isLoopbackOnly?: boolean
   /** Whether the port is only guessed, so that another program of the pod may take it. */
@@ -180,7 +180,7 @@ export interface PortService {
    * Counts a stand-in's call against the server's limit on connections. Returns the server's
    * message if it refuses. `connection` is undefined if the caller doesn't keep it.
    */
-  admit?(connection: Connection | undefined, from: string): string | undefined
+  admit?(connection: TcpConnection | undefined, from: string): string | undefined
   http?(request: HttpRequest, from: string): Future<HttpResponse> | HttpResponse
   /** Handles a message of a protocol other than HTTP, and returns the reply. */
   onMessage?(protocolMessage: ProtocolMessage, from: string): Future<string> | string
@@ -244,7 +244,7 @@ export interface UnseenFailure {
 }
 
 export interface Socket {
-  readonly protocol: Transport
+  readonly protocol: IpProtocol
   readonly address: string
   readonly port: number
   /** The listening process, or 0 for a daemon that is not in the process table. */
@@ -256,7 +256,7 @@ export interface Socket {
 export const defaultDevice = 'eth0'
 
 /** The network of a pod or a machine, as its processes use it. */
-export interface Network {
+export interface SocketNetwork {
   /** The primary IP address of the pod or machine. */
   readonly address: string
   /** The additional IPv6 address of the pod or machine. Undefined if it has none. */
@@ -297,12 +297,12 @@ export interface Network {
   /** Records for the diagnosis that a call has failed in a way that the network can't see. */
   noteFailedCall?(call: UnseenFailure): void
   /** Returns a new connection for a process to keep. Its first request connects it. */
-  openConnection(pid: number): Connection
+  openConnection(pid: number): TcpConnection
   /** Closes the kept connections of a server's clients, and resolves when it owes no response. */
   drain(pid: number): Future<void>
   /** Starts listening on a port. Returns false if the port is already in use. */
   listen(port: number, pid: number, service: PortService): boolean
-  close(port: number, protocol?: Transport): void
+  close(port: number, protocol?: IpProtocol): void
   readonly sockets: readonly Socket[]
 }
 

@@ -4,7 +4,7 @@ import { type Future, type Task, wait } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { FileTree, PathSegments } from '../files/tree'
 import type { Mount, MountDevice, ResolvedPath } from '../files/walk'
-import type { Network, NetworkError, PortService, ProtocolMessage } from './network'
+import type { SocketNetwork, NetworkError, PortService, ProtocolMessage } from './network'
 
 export const nfsPort = 2049
 /** `mount.nfs` retries for two minutes in the foreground. */
@@ -68,7 +68,7 @@ export function nfsService({
 }
 
 interface NfsClient {
-  readonly network: Pick<Network, 'sendMessage'>
+  readonly network: Pick<SocketNetwork, 'sendMessage'>
   now(): Micros
   sleep(delay: Micros): Future<void>
   /** Whether to stop retrying. Undefined if only the timeout ends the retries. */

@@ -1,7 +1,7 @@
 // What the container runtime and the node's datapath exchange about a pod.
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { HttpResponse, NetworkPayload, Transport } from './network'
+import type { HttpResponse, NetworkPayload, IpProtocol } from './network'
 
 /**
  * A pod's name resolution settings: the contents of its `/etc/resolv.conf`, and its `hostAliases`.
@@ -17,7 +17,7 @@ export interface PodPort {
   readonly name: string
   /** The pod's labels at the time when it started. */
   readonly labels?: { readonly [name: string]: string }
-  listens(port: number, protocol: Transport, onPodAddress?: boolean): boolean
+  listens(port: number, protocol: IpProtocol, onPodAddress?: boolean): boolean
   /** Called after a connection to a closed port, for the gap record. */
   noteRefusal?(port: number): void
   /**

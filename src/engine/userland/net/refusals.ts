@@ -4,7 +4,7 @@ import { textOf } from '../../std/bytes'
 import type { HttpResponse, NetworkPayload } from './network'
 
 /** A response, a message of another protocol, or undefined for a bare connection. */
-export type Reply = HttpResponse | string | undefined
+export type PortReply = HttpResponse | string | undefined
 
 /** For each database protocol, the pattern that captures the message of a refused login. */
 const loginErrors: { readonly [protocol: string]: RegExp } = {
@@ -20,7 +20,7 @@ export const isDatabaseProtocol = ({ protocolMessage }: NetworkPayload): boolean
   Object.hasOwn(loginErrors, protocolMessage?.protocol ?? '')
 
 /** Returns the message of a database or of the API server. Undefined for any other reply. */
-export function refusalIn(payload: NetworkPayload, reply: Reply): string | undefined {
+export function refusalIn(payload: NetworkPayload, reply: PortReply): string | undefined {
   const isDenied = typeof reply === 'object' && (reply.status === 401 || reply.status === 403)
   const pattern = loginErrors[payload.protocolMessage?.protocol ?? '']
   const match = isDenied

@@ -11,7 +11,7 @@ export interface Account {
   readonly shell: string
 }
 
-export interface Group {
+export interface UnixGroup {
   readonly name: string
   readonly gid: number
   readonly members: readonly string[]
@@ -20,7 +20,7 @@ export interface Group {
 /** A snapshot of the users and groups in `/etc/passwd` and `/etc/group`. */
 export class Accounts {
   readonly users: readonly Account[]
-  readonly groups: readonly Group[]
+  readonly groups: readonly UnixGroup[]
 
   constructor(files: UserFiles) {
     this.users = linesOf(files, '/etc/passwd').map((line) => {
@@ -41,11 +41,11 @@ export class Accounts {
     return this.users.find((account) => account.name === name)
   }
 
-  group(gid: number): Group | undefined {
+  group(gid: number): UnixGroup | undefined {
     return this.groups.find((group) => group.gid === gid)
   }
 
-  groupNamed(name: string): Group | undefined {
+  groupNamed(name: string): UnixGroup | undefined {
     return this.groups.find((group) => group.name === name)
   }
 

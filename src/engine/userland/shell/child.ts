@@ -2,7 +2,7 @@ import { type Task, wait } from '../../sim/task'
 import type { UserFiles } from '../files/file-system'
 import { findExecutable } from './execute'
 import type { Process } from './process'
-import type { RunningProcess } from './running-process'
+import type { UnixProcess } from './running-process'
 import type { Input, Output } from './streams'
 
 /** The settings in which a child process differs from its parent. It inherits all others. */
@@ -46,7 +46,7 @@ export function startChild(
   process: Process,
   args: readonly string[],
   overrides: ChildOverrides = {},
-): RunningProcess | SpawnError {
+): UnixProcess | SpawnError {
   const { computer, input, output, errors, terminal } = process
   const found = resolveProgram(process, args, overrides)
   if (!('program' in found)) return found

@@ -4,18 +4,18 @@ import type { User } from '../files/user'
 import type { Mounts } from '../files/walk'
 import type { Namespaces } from './namespaces'
 import type { Computer } from './process'
-import type { RunningProcess } from './running-process'
+import type { UnixProcess } from './running-process'
 
 type Listed = 'pid' | 'parent' | 'group' | 'args' | 'terminal' | 'startedAt' | 'computer' | 'signal'
 
 /** A process of the computer itself, or on a machine, of a service or a container. */
 export interface ListedProcess
-  extends Pick<RunningProcess, Listed | 'cpuTime' | 'cpuRate' | 'isRunnable'> {
+  extends Pick<UnixProcess, Listed | 'cpuTime' | 'cpuRate' | 'isRunnable'> {
   readonly files: { readonly user: User }
   /** The process's memory. Undefined if `computer` tracks it. */
   readonly allocatedBytes?: number
   /** The same process in its container. Undefined unless it runs a program of an image. */
-  readonly inContainer?: RunningProcess
+  readonly inContainer?: UnixProcess
   /** As in `Hardware`. Undefined if the process is in the user namespace of `computer`. */
   readonly firstHostId?: number | undefined
   /** Returns the mounts of a service. Undefined if `computer` may not inspect them. */

@@ -5,7 +5,7 @@ import { hardwareOf } from './hardware'
 import type { ListedProcess } from './listed-process'
 import { mountLines } from './mount-lines'
 import { namespacesOf } from './namespaces'
-import type { RunningProcess } from './running-process'
+import type { UnixProcess } from './running-process'
 
 /**
  * The `/proc/PID` directory of a process, generated on every access. `running` is the process that
@@ -13,7 +13,7 @@ import type { RunningProcess } from './running-process'
  */
 export function processDirectory(
   process: ListedProcess,
-  running: RunningProcess | undefined,
+  running: UnixProcess | undefined,
 ): FileNode {
   const { files, rootMounts, startedAt: modified } = process
   const metadata = { uid: files.user.uid, gid: files.user.gid, modified }
@@ -21,7 +21,7 @@ export function processDirectory(
     newLiveFile(() => bytesOf(read()), { ...metadata, mode })
   const link = (target: string) => newLink(target, metadata)
   const nulTerminated = (words: Iterable<string>) => [...words].map((word) => `${word}\0`).join('')
-  const resources = (owner: RunningProcess): [string, FileNode][] => {
+  const resources = (owner: UnixProcess): [string, FileNode][] => {
     const { computer } = owner
     const variables = () => [...owner.variables].map(([name, value]) => `${name}=${value}`)
     return [
@@ -84,13 +84,13 @@ export function memoryKbOf({ computer, pid, allocatedBytes }: ListedProcess): {
 }
 
 /** The kernel's `proc_oom_score`: the process's badness, scaled to the range from 0 to 2000. */
-function oomScoreOf(process: RunningProcess): number {
+function oomScoreOf(process: UnixProcess): number {
   const { memoryBytes, oomScoreAdj = 0 } = hardwareOf(process.computer)
   const share = Math.floor((memoryKbOf(process).residentKb * 1_024_000) / memoryBytes)
   return Math.floor(((1000 + share + oomScoreAdj) * 2) / 3)
 }
 
-function programOf({ args: [name = ''], files, variables }: RunningProcess): string {
+function programOf({ args: [name = ''], files, variables }: UnixProcess): string {
   const directories = name.includes('/')
     ? ['']
     : (variables.get('PATH') ?? '/usr/bin:/bin').split(':')
@@ -101,7 +101,7 @@ function programOf({ args: [name = ''], files, variables }: RunningProcess): str
   return `/${name}`
 }
 
-function descriptorsOf(process: RunningProcess): ReadonlyMap<string, FileNode> {
+function descriptorsOf(process: UnixProcess): ReadonlyMap<string, FileNode> {
   const { input, output, errors, terminal, pid, files } = process
   const metadata = { uid: files.user.uid, gid: files.user.gid, modified: process.startedAt }
   const ends = [

@@ -1,6 +1,6 @@
 import { type Micros, seconds } from '../../sim/time'
 import type { Computer, ProcessImage, Terminal } from './process'
-import { RunningProcess } from './running-process'
+import { UnixProcess } from './running-process'
 import type { Signal } from './signals'
 
 export interface ProcessStartOptions extends ProcessImage {
@@ -37,7 +37,7 @@ export interface PidsCgroup {
 
 /** A PID namespace: the processes of one container, or of all containers that share it. */
 export class PidNamespace {
-  readonly processes = new Map<number, RunningProcess>()
+  readonly processes = new Map<number, UnixProcess>()
   /** The computer that started PID 1. When it stops, all processes in the namespace are killed. */
   owner: Computer | undefined
   /** The parent of a process that is started from outside. 0 if it is in another namespace. */
@@ -56,7 +56,7 @@ export class PidNamespace {
  */
 export class ProcessTable {
   readonly #computer: Computer
-  readonly #spawn: (process: RunningProcess) => void
+  readonly #spawn: (process: UnixProcess) => void
   readonly pidNamespace: PidNamespace
   /** Undefined if only `processesMax` applies. */
   pidsCgroup: PidsCgroup | undefined
@@ -68,9 +68,9 @@ export class ProcessTable {
    */
   #forkBlocks: Map<number, Micros> | undefined
   /** The process that is running at this moment, which `/proc/self` points to. */
-  current: RunningProcess | undefined
+  current: UnixProcess | undefined
   /** The process whose task is executing. Unlike `current`, it is undefined between two steps. */
-  stepping: RunningProcess | undefined
+  stepping: UnixProcess | undefined
 
   /**
    * `spawn` starts a new process's task as part of its container or system service, so that
@@ -78,7 +78,7 @@ export class ProcessTable {
    */
   constructor(
     computer: Computer,
-    spawn: (process: RunningProcess) => void,
+    spawn: (process: UnixProcess) => void,
     pidNamespace = new PidNamespace(),
   ) {
     this.#computer = computer
@@ -86,15 +86,15 @@ export class ProcessTable {
     this.pidNamespace = pidNamespace
   }
 
-  get #processes(): Map<number, RunningProcess> {
+  get #processes(): Map<number, UnixProcess> {
     return this.pidNamespace.processes
   }
 
-  get all(): readonly RunningProcess[] {
+  get all(): readonly UnixProcess[] {
     return [...this.#processes.values()]
   }
 
-  find(pid: number): RunningProcess | undefined {
+  find(pid: number): UnixProcess | undefined {
     return this.#processes.get(pid)
   }
 
@@ -127,14 +127,14 @@ export class ProcessTable {
   }
 
   /** Starts a process. Undefined if the process limit is reached. */
-  start(start: ProcessStartOptions): RunningProcess | undefined {
+  start(start: ProcessStartOptions): UnixProcess | undefined {
     const cgroup = this.pidsCgroup
     const isPodFull = cgroup && this.#processes.size > 0 && cgroup.current >= cgroup.max
     if (isPodFull || this.#processes.size >= processesMax) {
       if (start.group !== undefined) this.#blockForks(start.group)
       return undefined
     }
-    const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
+    const process = new UnixProcess(this.#computer, this.pidNamespace.next(), start)
     const parent = this.find(process.parent)
     process.namespaces = parent?.namespaces
     process.isFromExec = parent?.isFromExec ?? false

@@ -7,7 +7,7 @@ import type { Gap, GapRecorder } from '../../std/gap'
 import type { FileSystem, UserFiles } from '../files/file-system'
 import type { LinuxKernel } from '../linux/kernel'
 import type { Download } from '../net/download'
-import type { Network } from '../net/network'
+import type { SocketNetwork } from '../net/network'
 import type { ParsedUrl } from '../net/url'
 import type { Cgroup } from './cpu/cgroup'
 import type { Hardware } from './hardware'
@@ -35,7 +35,7 @@ export interface Computer extends GapRecorder {
   readonly hostname: string
   readonly files: FileSystem
   readonly processes: ProcessTable
-  readonly network: Network
+  readonly network: SocketNetwork
   /**
    * The cgroup that gives the processes their CPU time. Undefined while a container replays its
    * startup, whose CPU time is not counted again.

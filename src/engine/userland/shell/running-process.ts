@@ -39,7 +39,7 @@ const bytesPerStep = 16
  * A process: runs its program's task, and handles signals and termination. It reads its environment
  * and files lazily, so a server that never uses its variables has no copy of them.
  */
-export class RunningProcess implements Process, Waiter<unknown> {
+export class UnixProcess implements Process, Waiter<unknown> {
   readonly pid: number
   parent: number
   readonly group: number

@@ -9,7 +9,7 @@ import { failure } from '#engine/api/machinery/status'
 import type { ApiRequest, ApiResponse, WatchEvent } from '#engine/client/request'
 import type { AbortSignalLike, WatchHandle, WatchSink } from '#engine/client/transport'
 import { foreignResponseReason, redactedValue } from '#engine/lab/host/attachment'
-import type { Credentials } from './credentials'
+import type { ContextCredentials } from './credentials'
 import { describeResponse, isForeign, isHtml, isLogRequest } from './foreign-response'
 
 /** How long a response may take to begin or to continue. The API server's own limit is 60 s. */
@@ -28,7 +28,7 @@ const redirectsMax = 10
 const forwardedHeaders = ['date', 'warning', 'retry-after']
 
 export interface ApiClientOptions {
-  readonly credentials: Credentials
+  readonly credentials: ContextCredentials
   readonly userAgent: string
 }
 
@@ -46,7 +46,7 @@ class NoCredentialsError extends Error {
 }
 
 /** Sends whatever it is given. Only `guard` may pass it the page's requests. */
-export class ApiClient {
+export class RawApiClient {
   readonly #options: ApiClientOptions
   /** The latest reason why there were no credentials, so that it is printed once. */
   #printedError: string | undefined

@@ -19,9 +19,9 @@ import { listen } from '../listen'
 import { rejectionReason } from '../loopback'
 import { pageWithMeta } from '../page-with-meta'
 import { sendStatus } from '../respond'
-import { ApiClient } from './api-client'
+import { RawApiClient } from './api-client'
 import { type KubeContext, kubeconfigPaths, loadContext } from './context'
-import { Credentials, oidcAdvice } from './credentials'
+import { ContextCredentials, oidcAdvice } from './credentials'
 import { guard } from './guard'
 import { withKubectl } from './kubectl'
 import { acceptPages } from './page-socket'
@@ -85,8 +85,8 @@ export async function startAttachServer(
     defaultNamespace: namespaces.includes(namespace) ? namespace : (namespaces[0] ?? namespace),
     allowsWrites: values['allow-writes'] === true,
   }
-  const credentials = new Credentials(context, () => loadContext(paths, name))
-  const client = new ApiClient({ credentials, userAgent: `kubarium/${version}` })
+  const credentials = new ContextCredentials(context, () => loadContext(paths, name))
+  const client = new RawApiClient({ credentials, userAgent: `kubarium/${version}` })
   await checkConnection(credentials, client, context)
   const token = randomBytes(32).toString('base64url')
   const server = createPageServer(dist)
@@ -103,8 +103,8 @@ function parseNamespaces({ namespace = [] }: FlagValues): readonly string[] {
 }
 
 async function checkConnection(
-  credentials: Credentials,
-  client: ApiClient,
+  credentials: ContextCredentials,
+  client: RawApiClient,
   { name, cluster, user }: KubeContext,
 ): Promise<void> {
   const server = new URL(cluster.server).host

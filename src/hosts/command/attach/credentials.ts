@@ -11,7 +11,7 @@ import { secureContextOf } from './tls'
 const renewalIntervalMs = 10_000
 
 /** The agent, certificates and headers with which a request authenticates. */
-export interface Authentication {
+export interface AgentOptions {
   readonly options: RequestOptions
   /** The number of renewals that came before these credentials. */
   readonly generation: number
@@ -21,7 +21,7 @@ export interface Authentication {
  * Holds a context's credentials through client-node, and renews them from the kubeconfig, so that
  * the user can log in again without a restart.
  */
-export class Credentials {
+export class ContextCredentials {
   readonly #reload: () => KubeContext
   readonly #server: string
   #context: KubeContext
@@ -34,7 +34,7 @@ export class Credentials {
   /** The time of the latest renewal or failed attempt. */
   #renewedMs = Number.NEGATIVE_INFINITY
   /** The running or failed attempt. Concurrent requests share it, so that a plugin runs once. */
-  #attempt: Promise<Authentication> | undefined
+  #attempt: Promise<AgentOptions> | undefined
 
   constructor(context: KubeContext, reload: () => KubeContext) {
     this.#context = context
@@ -48,7 +48,7 @@ export class Credentials {
   }
 
   /** Rejects if there are no credentials. The error's message is for the terminal, not the page. */
-  get(): Promise<Authentication> {
+  get(): Promise<AgentOptions> {
     this.#attempt ??= this.#authenticate().then(
       (authentication) => {
         if (authentication.generation === this.#generation) this.#attempt = undefined
@@ -78,7 +78,7 @@ export class Credentials {
     return true
   }
 
-  async #authenticate(): Promise<Authentication> {
+  async #authenticate(): Promise<AgentOptions> {
     const generation = this.#generation
     if (!this.#config && generation > 0) this.#context = this.#reload()
     const { name, cluster, user } = this.#context

@@ -5,7 +5,7 @@ import type { AbortSignalLike, Transport, WatchSink } from '#engine/client/trans
 import { refusedByAttachHeader } from '#engine/lab/host/attachment'
 import { isStream } from '../http-request'
 import { isSecretRequest, type Permissions, refusalOf } from './allowlist'
-import type { ApiClient } from './api-client'
+import type { RawApiClient } from './api-client'
 import { redactSecrets } from './redaction'
 import { listOfTable, secretOfTable, withoutSecretData } from './secret-lists'
 
@@ -20,7 +20,7 @@ export function refusalResponse(what: string): ApiResponse<never> {
  * connection to a pod.
  */
 export function guard(
-  client: Pick<ApiClient, 'send' | 'watch'>,
+  client: Pick<RawApiClient, 'send' | 'watch'>,
   permissions: Permissions,
 ): Transport {
   const check = (request: ApiRequest, asStream: boolean) => {

@@ -7,7 +7,7 @@ import { Future, wait } from '#engine/sim/task'
 import type { Micros } from '#engine/sim/time'
 import { type Bytes, bytesOf } from '#engine/std/bytes'
 import { CliFailure } from '#engine/terminal-tools/cobra/failure'
-import type { Environment, Server } from '#engine/terminal-tools/kubectl/environment'
+import type { Environment, ServerHandle } from '#engine/terminal-tools/kubectl/environment'
 import { errorText } from '#engine/userland/files/errno'
 import { FileSystem, type UserFiles } from '#engine/userland/files/file-system'
 import { FileTree } from '#engine/userland/files/tree'
@@ -38,7 +38,7 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
   // Each request gets its own signal, so that a long drain doesn't pile up abort listeners.
   const send = (request: ApiRequest) => sendAsKubectl(transport, request, AbortSignal.any([signal]))
   const readPatchSchema = patchSchemaReader(send)
-  const server: Server = {
+  const server: ServerHandle = {
     send: <T>(request: ApiRequest) =>
       futureOf(isDiscovery(request) ? discover(send, request) : send(request)) as Future<
         ApiResponse<T>

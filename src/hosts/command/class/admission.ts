@@ -11,24 +11,24 @@ import {
   type ToStudent,
   type ToTeacher,
 } from '#teaching/live-class/messages'
-import type { Credentials } from './credentials'
-import { type Handlers, type Peer, Relay } from './relay'
-import { TokenBucket } from './token-bucket'
+import type { ClassCredentials } from './credentials'
+import { type Handlers, type RelayPeer, Relay } from './relay'
+import { RelayTokenBucket } from './token-bucket'
 
-type AnyPeer = Peer<ToStudent | ToTeacher>
+type AnyPeer = RelayPeer<ToStudent | ToTeacher>
 
 /** The most addresses whose wrong guesses are counted. The oldest is forgotten first. */
 const ADDRESSES_MAX = 10_000
 
 export type RelayUrls = Pick<ClassInfo, 'localUrl' | 'networkUrls'>
 
-export class Admission {
+export class ClassAdmission {
   readonly #relay = new Relay()
-  readonly #guesses = new Map<string, TokenBucket>()
-  readonly #credentials: Credentials
+  readonly #guesses = new Map<string, RelayTokenBucket>()
+  readonly #credentials: ClassCredentials
   readonly #getUrls: () => RelayUrls
 
-  constructor(credentials: Credentials, getUrls: () => RelayUrls) {
+  constructor(credentials: ClassCredentials, getUrls: () => RelayUrls) {
     this.#credentials = credentials
     this.#getUrls = getUrls
   }
@@ -65,7 +65,7 @@ export class Admission {
   }
 
   #countGuess(address: string): void {
-    const bucket = this.#guesses.get(address) ?? new TokenBucket(GUESSES_BURST, GUESSES_PER_SECOND)
+    const bucket = this.#guesses.get(address) ?? new RelayTokenBucket(GUESSES_BURST, GUESSES_PER_SECOND)
     bucket.take()
     this.#guesses.set(address, bucket)
     if (this.#guesses.size > ADDRESSES_MAX) this.#guesses.delete(this.#guesses.keys().next().value!)

@@ -9,7 +9,7 @@ import { parseArguments, parsePortFlag } from '../command-line'
 import { mirrorFlag, parseDownloadPolicy } from '../download/flags'
 import { cwd } from '../invocation'
 import { packWorkshops, workshopFlag } from '../served-workshops'
-import { Admission, type RelayUrls } from './admission'
+import { ClassAdmission, type RelayUrls } from './admission'
 import { loadCredentials, parseClassName } from './credentials'
 import { acceptSockets } from './sockets'
 
@@ -46,7 +46,7 @@ export async function serveClass(args: readonly string[], dist: string): Promise
     localUrl: isOnAll ? `http://127.0.0.1:${bound.port}` : boundUrl,
     networkUrls: networkUrls(bound, os.networkInterfaces()),
   })
-  acceptSockets(server, new Admission(credentials, getUrls))
+  acceptSockets(server, new ClassAdmission(credentials, getUrls))
 
   const urls = getUrls()
   const [first = urls.localUrl, ...others] = urls.networkUrls

@@ -20,7 +20,7 @@ function isSame(a: string, b: string): boolean {
   return timingSafeEqual(digestOf(a), digestOf(b))
 }
 
-export class Credentials {
+export class ClassCredentials {
   readonly code: string
   readonly secret: string
 
@@ -83,13 +83,13 @@ function keepReplacedClass(name: string): void {
 }
 
 /** Returns the stored class, so that its links survive a restart, or else stores a new one. */
-export function loadCredentials(name: string, isNew = false): Credentials {
+export function loadCredentials(name: string, isNew = false): ClassCredentials {
   const file = fileOf(name)
   const stored = isNew ? undefined : readCredentials(file)
   if (stored) return stored
   if (fs.existsSync(file)) keepReplacedClass(name)
   console.log(`This is a new class, stored in ${file}.`)
-  const credentials = new Credentials()
+  const credentials = new ClassCredentials()
   try {
     writePrivateFile(file, JSON.stringify(credentials))
   } catch (error) {
@@ -99,7 +99,7 @@ export function loadCredentials(name: string, isNew = false): Credentials {
 }
 
 /** Undefined if the file is missing or damaged, which it reports. */
-function readCredentials(file: string): Credentials | undefined {
+function readCredentials(file: string): ClassCredentials | undefined {
   let stored: unknown
   try {
     stored = parseJson(fs.readFileSync(file, 'utf8'))
@@ -108,7 +108,7 @@ function readCredentials(file: string): Credentials | undefined {
   }
   const { code, secret } = isPlainObject(stored) ? stored : {}
   if (isCode(code, CODE_LENGTH) && isCode(secret, SECRET_LENGTH)) {
-    return new Credentials(code, secret)
+    return new ClassCredentials(code, secret)
   }
   console.error(`Can't read ${file}, so this is a new class with new links.`)
   return undefined

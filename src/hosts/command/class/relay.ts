@@ -13,19 +13,19 @@ import {
   type CloseReason,
   type FromStudent,
   type FromTeacher,
-  type Part,
-  type Policy,
+  type MessagePart,
+  type ClassPolicy,
   type ToStudent,
   type ToTeacher,
 } from '#teaching/live-class/messages'
 import type { Board, StudentState } from '#teaching/live-class/state'
-import { TokenBucket } from './token-bucket'
+import { RelayTokenBucket } from './token-bucket'
 
 /** The teacher gets the students' changes in batches, so that a full room costs few renders. */
 const BATCH_INTERVAL_MS = 200
 
 /** A page's connection. */
-export interface Peer<Message> {
+export interface RelayPeer<Message> {
   /** Takes a message, or one that `encode` has prepared for many peers. */
   send(message: Message | Buffer): void
   /** Sends the reason, and closes the connection. No message of that page arrives afterwards. */
@@ -44,8 +44,8 @@ export const encode = (message: ToStudent | ToTeacher): Buffer =>
 /** A student. The seat outlasts its connection, so reconnecting resets no limit. */
 interface Seat {
   readonly id: string
-  readonly messages: TokenBucket
-  peer?: Peer<ToStudent> | undefined
+  readonly messages: RelayTokenBucket
+  peer?: RelayPeer<ToStudent> | undefined
   state?: StudentState
   /** The file that the teacher has requested. */
   upload?: { readonly file: string; partsLeft: number } | undefined
@@ -62,13 +62,13 @@ export class Relay {
   readonly #seats = new Map<string, Seat>()
   readonly #changed = new Set<Seat>()
   #batchTimer: NodeJS.Timeout | undefined
-  #teacher: Peer<ToTeacher> | undefined
-  #policy: Policy = { removed: [] }
+  #teacher: RelayPeer<ToTeacher> | undefined
+  #policy: ClassPolicy = { removed: [] }
   #board: Board = {}
   #destination: StoredFile | undefined
 
   /** Connects the teacher, in place of any earlier connection. */
-  addTeacher(peer: Peer<ToTeacher>, info: ClassInfo): Handlers {
+  addTeacher(peer: RelayPeer<ToTeacher>, info: ClassInfo): Handlers {
     this.#teacher?.refuse('replaced')
     this.#teacher = peer
     peer.send({ type: 'welcome', ...info })
@@ -95,7 +95,7 @@ export class Relay {
 
   /** Connects a student whose id is verified, or returns why not. */
   addStudent(
-    peer: Peer<ToStudent>,
+    peer: RelayPeer<ToStudent>,
     welcome: Extract<ToStudent, { type: 'welcome' }>,
   ): Handlers | CloseReason {
     const refusal = this.#refusalOf(welcome.id)
@@ -136,7 +136,7 @@ export class Relay {
       if (this.#changed.has(empty)) this.#sendChanges()
       this.#seats.delete(empty.id)
     }
-    const messages = new TokenBucket(MESSAGES_BURST, MESSAGES_PER_SECOND)
+    const messages = new RelayTokenBucket(MESSAGES_BURST, MESSAGES_PER_SECOND)
     const seat = { id, messages }
     this.#seats.set(id, seat)
     return seat
@@ -163,7 +163,7 @@ export class Relay {
   }
 
   /** False unless the teacher has requested the part's file from this student. */
-  #forwardPart(seat: Seat, part: { readonly type: 'part' } & Part): boolean {
+  #forwardPart(seat: Seat, part: { readonly type: 'part' } & MessagePart): boolean {
     const { upload } = seat
     if (upload?.file !== part.file || upload.partsLeft === 0) return false
     upload.partsLeft = part.isLast ? 0 : upload.partsLeft - 1
@@ -172,7 +172,7 @@ export class Relay {
   }
 
   /** Adds a part of a destination to those before it. Undefined once the file is complete. */
-  #storePart(part: { readonly type: 'part' } & Part, before?: StoredFile): StoredFile | undefined {
+  #storePart(part: { readonly type: 'part' } & MessagePart, before?: StoredFile): StoredFile | undefined {
     const stored = before?.file === part.file ? before : { file: part.file, parts: [] }
     if (stored.parts.length < PARTS_MAX) stored.parts.push(encode(part))
     if (!part.isLast) return stored
@@ -180,7 +180,7 @@ export class Relay {
     return undefined
   }
 
-  #setPolicy(policy: Policy): void {
+  #setPolicy(policy: ClassPolicy): void {
     this.#policy = policy
     for (const { id, peer } of this.#seats.values()) {
       const refusal = this.#refusalOf(id)

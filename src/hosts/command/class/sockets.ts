@@ -15,9 +15,9 @@ import {
   type ToStudent,
   type ToTeacher,
 } from '#teaching/live-class/messages'
-import type { Admission } from './admission'
-import { encode, type Handlers, type Peer } from './relay'
-import { TokenBucket } from './token-bucket'
+import type { ClassAdmission } from './admission'
+import { encode, type Handlers, type RelayPeer } from './relay'
+import { RelayTokenBucket } from './token-bucket'
 
 /** The most connections that haven't sent their first message. The oldest is dropped first. */
 const WAITING_MAX = 1000
@@ -54,7 +54,7 @@ function isSameOrigin({ origin, host, 'x-forwarded-host': forwarded }: IncomingH
 
 export function acceptSockets(
   server: Server,
-  admission: Admission,
+  admission: ClassAdmission,
   queuedBytesMax = QUEUED_BYTES_MAX,
 ): void {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX })
@@ -87,7 +87,7 @@ function rejectHandshake(stream: Duplex, status: string): void {
   stream.end(response, () => stream.destroy())
 }
 
-type Admit = (peer: Peer<ToStudent | ToTeacher>, hello: unknown) => ReturnType<Admission['admit']>
+type Admit = (peer: RelayPeer<ToStudent | ToTeacher>, hello: unknown) => ReturnType<ClassAdmission['admit']>
 
 function serve(socket: WebSocket, queuedBytesMax: number, admit: Admit): void {
   let handlers: Handlers | undefined
@@ -105,7 +105,7 @@ function serve(socket: WebSocket, queuedBytesMax: number, admit: Admit): void {
     setTimeout(() => socket.terminate(), CLOSE_TIMEOUT_MS).unref()
     handlers?.onClose()
   }
-  const peer: Peer<ToStudent | ToTeacher> = {
+  const peer: RelayPeer<ToStudent | ToTeacher> = {
     send(message) {
       if (socket.bufferedAmount > queuedBytesMax) socket.terminate()
       else socket.send(Buffer.isBuffer(message) ? message : encode(message), { binary: false })
@@ -129,7 +129,7 @@ function serve(socket: WebSocket, queuedBytesMax: number, admit: Admit): void {
     pongAtMs = performance.now()
   })
   // Firefox pings when the network changes. `ws` queues a reply to each ping, so they are limited.
-  const pings = new TokenBucket(MESSAGES_BURST, MESSAGES_PER_SECOND)
+  const pings = new RelayTokenBucket(MESSAGES_BURST, MESSAGES_PER_SECOND)
   socket.on('ping', () => (isEnded ? socket.pause() : pings.take() || peer.refuse('flood')))
   // `ws` has already sent the close code, such as 1009 for a message that is too large.
   socket.on('error', end)

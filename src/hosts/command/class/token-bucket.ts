@@ -1,5 +1,5 @@
 /** Allows `burst` events at once, and then `perSecond`. */
-export class TokenBucket {
+export class RelayTokenBucket {
   readonly #burst: number
   readonly #perSecond: number
   #tokens: number

@@ -1,4 +1,4 @@
-import { firstEmptyHeaders, HeaderReader, type Headers, laterEmptyHeaders } from './headers'
+import { firstEmptyHeaders, HeaderReader, type SpdyHeaders, laterEmptyHeaders } from './headers'
 
 /** The control frame types: SYN_STREAM, SYN_REPLY, RST_STREAM and PING. */
 const frameTypes = { open: 1, reply: 2, reset: 3, ping: 6 } as const
@@ -12,7 +12,7 @@ const frameBytesMax = 16 * 1024 * 1024
 
 /** A stream that the client has opened. */
 export interface SpdyStream {
-  readonly headers: Headers
+  readonly headers: SpdyHeaders
   /**
    * Called with each chunk from the client. Set it synchronously in `onStream`, or data is lost.
    */
@@ -86,7 +86,7 @@ export class SpdyConnection {
     if (isLast) stream.onEnd()
   }
 
-  #newStream(id: number, headers: Headers): SpdyStream {
+  #newStream(id: number, headers: SpdyHeaders): SpdyStream {
     let isOpen = true
     const write = (bytes: Buffer, flags: number) => {
       if (isOpen) this.#send(Buffer.concat([frameHeader(id, flags, bytes.length), bytes]))

@@ -1,7 +1,7 @@
 import { constants, createInflate } from 'node:zlib'
 import { dictionary } from './dictionary'
 
-export type Headers = ReadonlyMap<string, string>
+export type SpdyHeaders = ReadonlyMap<string, string>
 
 /**
  * The size limit for a decompressed header block, against decompression bombs. kubectl's blocks
@@ -25,7 +25,7 @@ export class HeaderReader {
    * Decompresses and parses one header block, and rejects if it is malformed. Calls must not
    * overlap.
    */
-  async read(block: Buffer): Promise<Headers> {
+  async read(block: Buffer): Promise<SpdyHeaders> {
     const inflate = this.#inflate
     let bytes = Buffer.alloc(0)
     const drain = () => {
@@ -52,7 +52,7 @@ export class HeaderReader {
 }
 
 /** Parses a header block: the number of headers, then each name and value with a length prefix. */
-function parseHeaders(bytes: Buffer): Headers {
+function parseHeaders(bytes: Buffer): SpdyHeaders {
   const headers = new Map<string, string>()
   let offset = 4
   const nextString = () => {

@@ -3,8 +3,8 @@
 import { OpenError } from '#engine/import-export/app/limits'
 import { parseDuration } from '#engine/lab/commands/duration'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
-import { type Pool, TrialError } from '#teaching/what-if/pool'
-import { experimentKinds, isNamed, type Report, type Row } from '#teaching/what-if/report'
+import { type TrialPool, TrialError } from '#teaching/what-if/pool'
+import { experimentKinds, isNamed, type Report, type ReportRow } from '#teaching/what-if/report'
 import { runReport } from '#teaching/what-if/run-report'
 import { reportMarkdown } from '#teaching/what-if/text/markdown'
 import { outcomeText } from '#teaching/what-if/text/spot-text'
@@ -32,7 +32,7 @@ const flags = {
 export async function whatIfCommand(
   args: readonly string[],
   cwd: string,
-  startPool: () => Pool,
+  startPool: () => TrialPool,
 ): Promise<number> {
   const { values, positionals } = parseArguments(args, flags)
   if (positionals.length === 0)
@@ -50,7 +50,7 @@ export async function whatIfCommand(
         'With --max-outage, the whole app must be applied. Correct or remove the above.',
       )
   }
-  let pool: Pool | undefined
+  let pool: TrialPool | undefined
   let result: Report | NoReport
   try {
     const { leftOut, ...app } = readApp(expandWildcards(positionals, cwd), cwd, {
@@ -97,7 +97,7 @@ export async function whatIfCommand(
   return 1
 }
 
-async function install(pool: Pool, app: AppFiles, spec: ClusterSpec): Promise<Installation> {
+async function install(pool: TrialPool, app: AppFiles, spec: ClusterSpec): Promise<Installation> {
   showProgress('Applying the app')
   const trial = { type: 'install', spec, past: undefined, ...app } as const
   const installing = pool.run(trial)
@@ -161,10 +161,10 @@ function parseOutage(text: string | undefined): number | undefined {
 }
 
 /** Two kinds are newer than `--max-outage`, and mustn't fail a pipeline that didn't ask for them. */
-const isGated = ({ experiment }: Row, only: readonly string[]) =>
+const isGated = ({ experiment }: ReportRow, only: readonly string[]) =>
   !['upgrade', 'bad-image'].includes(experiment.kind) || isNamed(experiment, only)
 
-function exceeds({ outcome }: Row, { workloads }: Report, secondsMax: number): boolean {
+function exceeds({ outcome }: ReportRow, { workloads }: Report, secondsMax: number): boolean {
   if (!outcome) return true
   const { outageSeconds, servicesDown, finished, recovered, lostData } = outcome
   const services = workloads.flatMap(({ isMinor, services }) => (isMinor ? [] : services))

@@ -1,5 +1,5 @@
 // The output of `kubarium what-if --json`. Programs read it, so fields may only be added.
-import type { Outcome, Report, Row, WeakSpot } from '#teaching/what-if/report'
+import type { VisitOutcome, Report, ReportRow, WeakSpot } from '#teaching/what-if/report'
 import { omissionsIn, untestedIn } from '#teaching/what-if/text/report-text'
 import { spotText, titleOf } from '#teaching/what-if/text/spot-text'
 import { severityOf } from '#teaching/what-if/weak-spots'
@@ -18,12 +18,12 @@ const outcomeFields = [
   'guesses',
 ] as const
 
-const fieldsOf = (outcome: Outcome | undefined) =>
+const fieldsOf = (outcome: VisitOutcome | undefined) =>
   Object.fromEntries(outcomeFields.map((field) => [field, outcome?.[field]]))
 
 export function reportJson(report: Report): string {
   const weakSpots = report.weakSpots.map((spot) => spotJson(spot, report))
-  const harmOf = ({ outcome }: Row) =>
+  const harmOf = ({ outcome }: ReportRow) =>
     Math.max(outcome?.outageSeconds ?? 0, ...(outcome?.findings.map(severityOf) ?? []))
   const experiments = report.rows
     .toSorted((a, b) => harmOf(b) - harmOf(a))

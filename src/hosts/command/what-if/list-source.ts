@@ -4,7 +4,7 @@ import path from 'node:path'
 import { archiveEnding, archiveName, scanArchive } from '#engine/import-export/app/archive'
 import { pathsToClassify } from '#engine/import-export/app/candidates'
 import { classifyFile, type FileClass } from '#engine/import-export/app/classify'
-import type { Listing } from '#engine/import-export/app/left-out'
+import type { FileListing } from '#engine/import-export/app/left-out'
 import {
   checkArchiveSize,
   checkEntries,
@@ -20,13 +20,13 @@ import {
 import { fromByteArray } from '#engine/std/bytes'
 
 /** Its paths begin with `app/`, as in the page, so they have no drive or UNC share. */
-export interface Source extends Listing {
+export interface AppSource extends FileListing {
   read(paths: readonly string[]): ReadonlyMap<string, Uint8Array>
   /** Returns the path on the disk. Undefined unless the source is a folder. */
   readonly diskPath?: (path: string) => string
 }
 
-export function listSource(arg: string, cwd: string): Source {
+export function listSource(arg: string, cwd: string): AppSource {
   if (arg === '-') return listBytes('stdin', fs.readFileSync(0))
   const given = path.resolve(cwd, arg)
   const stats = fs.statSync(given)
@@ -36,7 +36,7 @@ export function listSource(arg: string, cwd: string): Source {
   return listBytes(path.basename(given), fs.readFileSync(given))
 }
 
-function listBytes(name: string, bytes: Uint8Array): Source {
+function listBytes(name: string, bytes: Uint8Array): AppSource {
   if (archiveName.test(name) || archiveEnding(fromByteArray(bytes.subarray(0, 512))))
     return listArchive(`app/${name.replace(archiveName, '')}/`, bytes)
   checkStoredSizes([name], () => bytes.length)
@@ -46,14 +46,14 @@ function listBytes(name: string, bytes: Uint8Array): Source {
   return { root: 'app', sizes, classes, read: () => new Map([[file, bytes]]) }
 }
 
-export function listArchive(prefix: string, archive: Uint8Array): Source {
+export function listArchive(prefix: string, archive: Uint8Array): AppSource {
   const scan = (wanted: readonly string[]) => {
     const steps = scanArchive(archive, new Set(wanted.map((file) => file.slice(prefix.length))))
     let step = steps.next()
     while (!step.done) step = steps.next()
     return step.value.map((file) => ({ ...file, path: prefix + file.path }))
   }
-  const read: Source['read'] = (wanted) =>
+  const read: AppSource['read'] = (wanted) =>
     new Map(scan(wanted).flatMap(({ path, data }) => (data ? [[path, data]] : [])))
   const files = scan([])
   const sizes = new Map(files.map(({ path, size }) => [path, size]))
@@ -65,13 +65,13 @@ export function listArchive(prefix: string, archive: Uint8Array): Source {
   return { root, sizes, classes, read }
 }
 
-function listFolder(folder: string): Source {
+function listFolder(folder: string): AppSource {
   const volume = path.parse(folder).root
   const diskPath = (file: string) => path.join(volume, file.slice('app/'.length))
   const top = path.posix.join('app', ...folder.slice(volume.length).split(path.sep))
   const sizes = new Map<string, number>()
   const classes = new Map<string, FileClass>()
-  const read: Source['read'] = (files) =>
+  const read: AppSource['read'] = (files) =>
     new Map(files.map((file) => [file, fs.readFileSync(diskPath(file))]))
   const stat = (file: string) => fs.statSync(diskPath(file), { throwIfNoEntry: false })
   // Helm follows links to directories, and kubectl doesn't. A circle of links ends with ELOOP.

@@ -1,7 +1,7 @@
 // Reads the files that `kubarium what-if` is given, by the rules of the page's Open.
 import fs from 'node:fs'
 import path from 'node:path'
-import { type Candidate, findCandidates } from '#engine/import-export/app/candidates'
+import { type AppCandidate, findCandidates } from '#engine/import-export/app/candidates'
 import { manifestText } from '#engine/import-export/app/classify'
 import { type HomeDirectory, homeDirectoryOf } from '#engine/import-export/app/home-directory'
 import {
@@ -94,7 +94,7 @@ function readPart(
   const named = all.find((one) => one.path === root && one.kind !== 'manifests')
   const chosen = named ?? all.find(({ kind }) => prefersChart && kind === 'chart') ?? all[0]
   if (!chosen) throw new OpenError(describeMissingApp(source))
-  const shown = ({ path: own }: Candidate) =>
+  const shown = ({ path: own }: AppCandidate) =>
     (diskPath
       ? path.relative(cwd, diskPath(own)).replaceAll(path.sep, '/')
       : own.slice(root.length + 1)) || '.'

@@ -1,11 +1,11 @@
 import os from 'node:os'
 import { Worker } from 'node:worker_threads'
-import { Pool } from '#teaching/what-if/pool'
+import { TrialPool } from '#teaching/what-if/pool'
 import type { TrialReply, TrialWorker } from '#teaching/what-if/trial'
 
 /** Starts a pool with a thread for each core. `script` is the built `trial-thread.ts`. */
-export function startThreads(script: URL): Pool {
-  return new Pool(() => startThread(script), os.availableParallelism())
+export function startThreads(script: URL): TrialPool {
+  return new TrialPool(() => startThread(script), os.availableParallelism())
 }
 
 function startThread(script: URL): TrialWorker {

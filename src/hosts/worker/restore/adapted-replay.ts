@@ -1,4 +1,4 @@
-import type { Outcome } from '#engine/lab/runs/outcome'
+import type { RunOutcome } from '#engine/lab/runs/outcome'
 import { isSpeed, type RunHistory, type UntimedInput } from '#engine/lab/runs/run'
 import { isPlainObject } from '#engine/std/plain-object'
 import type { Player } from '../player'
@@ -30,7 +30,7 @@ export class AdaptedReplay {
 
   /** `before` is awaited when an input is due, and may run the clock. */
   async play(
-    history: RunHistory & Pick<Outcome, 'state'>,
+    history: RunHistory & Pick<RunOutcome, 'state'>,
     before?: (action: UntimedInput) => unknown,
   ): Promise<void> {
     const player = this.#player

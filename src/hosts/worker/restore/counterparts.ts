@@ -33,7 +33,7 @@ export function familyOf(name: string): string | undefined {
  * The context in which a stored run uses a generated object name. It decides which of several live
  * objects the name is mapped to.
  */
-export interface Usage {
+export interface NameUsage {
   /** The text of the stored input that contains the generated name. */
   readonly text: string
   /**
@@ -88,7 +88,7 @@ export class Counterparts {
   }
 
   /** Guesses the live object for each generated name in a stored input that isn't mapped yet. */
-  learn(usage: Usage): void {
+  learn(usage: NameUsage): void {
     const tokens = new Set(tokensOf(usage.text))
     const unknown = [...tokens].filter((token) => !this.#names.has(token) && familyOf(token))
     if (unknown.length === 0) return
@@ -144,7 +144,7 @@ const ownerOf = (name: string) => name.replace(randomSuffix, '')
 function likeliest(
   candidates: readonly KubeObject[],
   tokens: ReadonlySet<string>,
-  usage: Usage,
+  usage: NameUsage,
 ): KubeObject | undefined {
   const isForced = /--force|gracePeriodSeconds\W+0/.test(usage.text)
   return bestOf(candidates, (object) => {

@@ -3,7 +3,7 @@ import type { Service } from '#engine/api/generated/core-v1'
 import { type KubeObject, keyOf } from '#engine/api/object'
 import type { Cluster } from '#engine/cluster/cluster'
 import { isEmpty } from '#engine/cluster/user-actions/partial-object'
-import type { FinalState, Outcome } from '#engine/lab/runs/outcome'
+import type { FinalState, RunOutcome } from '#engine/lab/runs/outcome'
 import { nothingPending } from './catch-up'
 import { familyOf, tokensOf } from './counterparts'
 import { findObject } from './find-object'
@@ -28,7 +28,7 @@ function patternOf(command: string): string {
 }
 
 /** Describes a difference between the cluster and the recorded end. Undefined if there is none. */
-export function findDifference(cluster: Cluster, recorded: Outcome): string | undefined {
+export function findDifference(cluster: Cluster, recorded: RunOutcome): string | undefined {
   const { state } = cluster.outcome(nothingPending)
   const object = findChangedObject(cluster.objects(), recorded)
   const subject = object
@@ -39,7 +39,7 @@ export function findDifference(cluster: Cluster, recorded: Outcome): string | un
 
 function findChangedObject(
   live: readonly KubeObject[],
-  { objects, state }: Outcome,
+  { objects, state }: RunOutcome,
 ): KubeObject | undefined {
   // While every etcd member is off, there are no objects to compare.
   if (live.length === 0) return undefined

@@ -5,7 +5,7 @@ import type { Node, PersistentVolume, Pod, Service } from '#engine/api/generated
 import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
 import type { Cluster } from '#engine/cluster/cluster'
 import { memberOn } from '#engine/cluster/etcd-members'
-import { type DrawnValues, type Input, stepBegunBy, type UntimedInput } from '#engine/lab/runs/run'
+import { type DrawnValues, type RunInput, stepBegunBy, type UntimedInput } from '#engine/lab/runs/run'
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import type { Machine } from '#engine/sim/machine'
 import { familyOf, tokensOf } from './counterparts'
@@ -22,7 +22,7 @@ const shortIdLength = 13
 /** The drawn values that a new input mentions. Undefined if there are none. */
 export function drawnValuesIn(
   action: UntimedInput,
-  earlier: readonly Input[],
+  earlier: readonly RunInput[],
   cluster: Cluster,
 ): DrawnValues | undefined {
   if (stepBegunBy(action) || isDownload(action)) return undefined

@@ -1,5 +1,5 @@
 // Reassembles words from keystrokes. Over ssh and `kubectl exec -it`, each key is a separate input.
-import type { Input, UntimedInput } from '#engine/lab/runs/run'
+import type { RunInput, UntimedInput } from '#engine/lab/runs/run'
 import { familyOf, tokensOf } from './counterparts'
 
 const backspace = '\x7f'
@@ -8,9 +8,9 @@ const backspace = '\x7f'
  * Joins the keystrokes that spell a generated name or another drawn value into one input, so that a
  * replay can replace it.
  */
-export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
-  const joined: Input[] = []
-  let keys: Input[] = []
+export function joinTypedNames(inputs: readonly RunInput[]): readonly RunInput[] {
+  const joined: RunInput[] = []
+  let keys: RunInput[] = []
   for (const [index, input] of inputs.entries()) {
     keys.push(input)
     if (areOneWord(input, inputs[index + 1])) continue
@@ -27,7 +27,7 @@ export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
 }
 
 /** The word that a keystroke ends, after the `earlier` inputs. Undefined for any other input. */
-export function wordEndedBy(action: UntimedInput, earlier: readonly Input[]): string | undefined {
+export function wordEndedBy(action: UntimedInput, earlier: readonly RunInput[]): string | undefined {
   if (keysOf(action) === undefined) return undefined
   const start = earlier.findLastIndex((input) => !areOneWord(action, input)) + 1
   return spell([...earlier.slice(start), action])

@@ -1,7 +1,7 @@
 import { manifestOf } from '#engine/import-export/manifests/manifest-of'
 import { validateInput } from '#engine/lab/runs/input-checks'
-import type { Outcome, RestoreProblem, RestoreReport } from '#engine/lab/runs/outcome'
-import { hasBooted, type Input, type RestoreTarget, type RunHistory } from '#engine/lab/runs/run'
+import type { RunOutcome, RestoreProblem, RestoreReport } from '#engine/lab/runs/outcome'
+import { hasBooted, type RunInput, type RestoreTarget, type RunHistory } from '#engine/lab/runs/run'
 import { seconds } from '#engine/sim/time'
 import type { Player } from '../player'
 import { bootTimeout } from '../timeouts'
@@ -61,8 +61,8 @@ function withoutIntactFiles(target: RestoreTarget, { cluster }: Player): Restore
 /**
  * Splits stored inputs into those that this version can read, and a problem for each of the others.
  */
-function validate(all: readonly Input[]) {
-  const inputs: Input[] = []
+function validate(all: readonly RunInput[]) {
+  const inputs: RunInput[] = []
   const rejected: RestoreProblem[] = []
   for (const [index, input] of all.entries()) {
     const error = validateInput(input, 'input')
@@ -84,7 +84,7 @@ function validate(all: readonly Input[]) {
  */
 async function repair(
   player: Player,
-  { objects, state }: Outcome,
+  { objects, state }: RunOutcome,
   catchUp: CatchUp,
 ): Promise<readonly RestoreProblem[]> {
   // Version 1 of the run file format stored complete objects, so strip the fields that controllers

@@ -1,6 +1,6 @@
 import type { DownloadResult } from '#engine/lab/host/download'
 import { validateInput } from '#engine/lab/runs/input-checks'
-import type { Input, UntimedInput } from '#engine/lab/runs/run'
+import type { RunInput, UntimedInput } from '#engine/lab/runs/run'
 import { type Downloader, refuseDownload } from '../download/downloader'
 
 export const isDownload = (input: UntimedInput): boolean =>
@@ -10,7 +10,7 @@ export const isDownload = (input: UntimedInput): boolean =>
  * Returns a downloader that answers from a stored journal, in each URL's order. A restore needs it,
  * because another engine's programs request their files at other times.
  */
-export function storedDownloader(inputs: readonly Input[]): Downloader {
+export function storedDownloader(inputs: readonly RunInput[]): Downloader {
   const results = new Map<string, DownloadResult[]>()
   for (const input of inputs) {
     if (!('command' in input) || input.command?.type !== 'finishDownload') continue

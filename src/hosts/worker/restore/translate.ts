@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine/api/object'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { isPlainObject } from '#engine/std/plain-object'
 import { parseYamlDocuments } from '#engine/std/yaml-text'
-import type { Counterparts, Usage } from './counterparts'
+import type { Counterparts, NameUsage } from './counterparts'
 import { findObject } from './find-object'
 import { withIngressAddress } from './ingress-address'
 
@@ -34,7 +34,7 @@ export class InputTranslator {
    * Returns a copy of a stored input, or of other plain data, in which the original cluster's
    * generated names and assigned values are replaced with this cluster's.
    */
-  translate<T>(value: T, isMentionedLater: Usage['isMentionedLater'] = () => false): T {
+  translate<T>(value: T, isMentionedLater: NameUsage['isMentionedLater'] = () => false): T {
     this.#names.learn({ text: textIn(value), isMentionedLater })
     return mapStrings(value, (text) => this.#translateText(text)) as T
   }

@@ -1,12 +1,12 @@
 import { productNamed, splitWords } from '#engine/lab/calls/products'
 import { shortRepository } from '#engine/lab/calls/repository-patterns'
 import { controller, passwordVariable, secret } from '../builders'
-import { blank, type Draft, type Entry, noted, plain } from '../draft'
+import { blank, type DraftObject, type AdditionEntry, noted, plain } from '../draft'
 import { listening } from '../images'
-import type { Survey } from '../survey'
+import type { AppIndex } from '../survey'
 import { namespaceOfFile, workloadMetadata } from './new-workload'
 
-function draftDatabase(survey: Survey, name: string): Draft {
+function draftDatabase(survey: AppIndex, name: string): DraftObject {
   const { image = name, port, login, requires = {} } = productNamed(name)
   const metadata = workloadMetadata(survey, name)
   const own = plain<string>(metadata.name)
@@ -32,7 +32,7 @@ function draftDatabase(survey: Survey, name: string): Draft {
   }
 }
 
-export const databases = (survey: Survey): readonly Entry[] =>
+export const databases = (survey: AppIndex): readonly AdditionEntry[] =>
   ['redis', 'postgres', 'mysql', 'mongodb'].map((id) => ({
     id,
     label: productNamed(id).label ?? id,

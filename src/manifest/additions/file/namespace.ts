@@ -1,9 +1,9 @@
 import { typeOf } from '#engine/explain/references/object-type'
 import { namespace } from '../builders'
-import { blank, type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
+import { blank, type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
 
-export const newNamespace = (survey: Survey): Entry => ({
+export const newNamespace = (survey: AppIndex): AdditionEntry => ({
   id: 'namespace',
   label: 'A namespace',
   term: 'Namespace',

@@ -4,18 +4,18 @@ import type { Service } from '#engine/api/generated/core-v1'
 import { typeOf } from '#engine/explain/references/object-type'
 import { predictLabels, WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
 import type { Metadata } from '../builders'
-import { type Entry, firstFree, noted, plain } from '../draft'
-import type { Survey } from '../survey'
+import { type AdditionEntry, firstFree, noted, plain } from '../draft'
+import type { AppIndex } from '../survey'
 
 /** The last Namespace of the file, or else the namespace of its last object. */
-export function namespaceOfFile({ app }: Survey): string {
+export function namespaceOfFile({ app }: AppIndex): string {
   const declared = app.file.findLast((object) => typeOf(object) === 'Namespace')
   const used = app.file.findLast(({ metadata }) => metadata.namespace)
   return declared?.metadata.name ?? used?.metadata.namespace ?? app.defaultNamespace
 }
 
 /** Its name is also its pods' label `app`, which no other pod may have, and no Service may select. */
-export function workloadMetadata(survey: Survey, base: string): Metadata {
+export function workloadMetadata(survey: AppIndex, base: string): Metadata {
   const namespace = namespaceOfFile(survey)
   const workloads = WORKLOAD_TYPES.flatMap((type) => survey.all(type, namespace))
   const services = survey.all<Service>('Service', namespace)
@@ -31,7 +31,7 @@ export function workloadMetadata(survey: Survey, base: string): Metadata {
   )
 }
 
-interface Description extends Pick<Entry, 'id' | 'label' | 'term' | 'submenu'> {
+interface Description extends Pick<AdditionEntry, 'id' | 'label' | 'term' | 'submenu'> {
   /** The workload's name. By default, the id. */
   readonly name?: string
   readonly note: string
@@ -44,7 +44,7 @@ export const workloadAddition =
     { name, note, container, ...entry }: Description,
     build: (metadata: Metadata, podSpec: object) => object,
   ) =>
-  (survey: Survey): Entry => ({
+  (survey: AppIndex): AdditionEntry => ({
     ...entry,
     kinds: [entry.term],
     draft() {

@@ -1,12 +1,12 @@
 import { type WebServer, webServers } from '#engine/lab/calls/web-servers'
 import { controller } from '../builders'
-import { blank, type Draft, type Entry, noted, plain, unknown } from '../draft'
+import { blank, type DraftObject, type AdditionEntry, noted, plain, unknown } from '../draft'
 import { databaseWarning, listening, neededLabel, nginx } from '../images'
-import type { Survey } from '../survey'
+import type { AppIndex } from '../survey'
 import { workloadMetadata } from './new-workload'
 
-export function webApps(survey: Survey): readonly Entry[] {
-  const draft = (base: string, container: object): Draft => {
+export function webApps(survey: AppIndex): readonly AdditionEntry[] {
+  const draft = (base: string, container: object): DraftObject => {
     const metadata = workloadMetadata(survey, base)
     const replicas = noted('How many pods run', blank(1))
     const podSpec = { containers: [container] }
@@ -17,7 +17,7 @@ export function webApps(survey: Survey): readonly Entry[] {
     }
   }
   const common = { term: 'Deployment', kinds: ['Deployment'], submenu: 'A web app' }
-  const withDatabase = (app: WebServer): Entry => ({
+  const withDatabase = (app: WebServer): AdditionEntry => ({
     ...common,
     id: app.names,
     label: app.label ?? app.names,

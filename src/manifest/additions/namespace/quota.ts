@@ -1,12 +1,12 @@
 import type { Deployment } from '#engine/api/generated/apps-v1'
 import { object } from '../builders'
-import { blank, type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
+import { blank, type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
 
 /** Leaves room for a rollout, and for the app to grow. */
 const countAbove = (count: number, least: number) => blank(`${Math.max(least, count * 2)}`)
 
-export function quota(survey: Survey, namespace: string, index: number): Entry {
+export function quota(survey: AppIndex, namespace: string, index: number): AdditionEntry {
   const [existing] = survey.all('ResourceQuota', namespace)
   return {
     id: 'quota',

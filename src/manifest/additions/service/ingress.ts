@@ -2,12 +2,12 @@ import type { Service } from '#engine/api/generated/core-v1'
 import type { Ingress } from '#engine/api/generated/networking-v1'
 import { isOtherProtocol } from '#engine/lab/calls/protocol-ports'
 import { ingress } from '../builders'
-import { type Entry, firstFree, noted } from '../draft'
+import { type AdditionEntry, firstFree, noted } from '../draft'
 import { defaultIngressClass } from '../ingress-controller'
-import type { Survey } from '../survey'
+import type { AppIndex } from '../survey'
 import { needsDatabase } from '../workload/edit-workload'
 
-export function ingressPath(survey: Survey, service: Service, index: number): Entry {
+export function ingressPath(survey: AppIndex, service: Service, index: number): AdditionEntry {
   const { name, namespace = '' } = service.metadata
   const backends = survey.workloadsOf(service)
   const [existing] = survey.referrers('Ingress', service)

@@ -1,8 +1,8 @@
 // The ways in that are a Service's own type.
 import type { Service } from '#engine/api/generated/core-v1'
-import { type Entry, noted } from '../draft'
+import { type AdditionEntry, noted } from '../draft'
 import { connectionsThrough, evaluate } from '../policies'
-import type { Survey } from '../survey'
+import type { AppIndex } from '../survey'
 
 const types = [
   { id: 'node-port', noun: 'node port', term: 'NodePort', note: 'Opens a port on every node' },
@@ -14,7 +14,7 @@ const types = [
   },
 ]
 
-function refusalOf(survey: Survey, service: Service, wanted: string): string | undefined {
+function refusalOf(survey: AppIndex, service: Service, wanted: string): string | undefined {
   const { type, clusterIP } = service.spec ?? {}
   if (type === wanted || type === 'LoadBalancer') return 'It has one already'
   if (type === 'ExternalName') return 'It is only another name'
@@ -26,7 +26,7 @@ function refusalOf(survey: Survey, service: Service, wanted: string): string | u
   return policy && `The policy ${policy.metadata.name} keeps visitors out`
 }
 
-export const serviceTypes = (survey: Survey, service: Service, index: number): readonly Entry[] =>
+export const serviceTypes = (survey: AppIndex, service: Service, index: number): readonly AdditionEntry[] =>
   types.map(({ id, noun, term, note }) => ({
     id,
     label: `A ${noun}`,

@@ -1,24 +1,24 @@
 import type { StatefulSet } from '#engine/api/generated/apps-v1'
 import { isStandIn } from '#engine/lab/calls/stand-in-images'
 import { service } from '../builders'
-import { type Entry, noted, plain, unknown } from '../draft'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import { type AdditionEntry, noted, plain, unknown } from '../draft'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { editWorkload, labelPods, needsDatabase, sharedLabels } from './edit-workload'
 
 /** The ports of web frameworks, which a Service offers as port 80. */
 const webPorts = [3000, 5000, 8000, 8080]
 
 /** The name of the headless Service that a StatefulSet names. Undefined if it exists, or none is named. */
-function missingServiceName(survey: Survey, { object, namespace }: Workload): string | undefined {
+function missingServiceName(survey: AppIndex, { object, namespace }: FileWorkload): string | undefined {
   const name = (object as StatefulSet).spec?.serviceName
   return name && !survey.find('Service', name, namespace) ? name : undefined
 }
 
 /** Returns a new Service for a workload whose pods have labels, with its name and its port. */
 export function newService(
-  survey: Survey,
-  workload: Workload,
+  survey: AppIndex,
+  workload: FileWorkload,
   { selector = workload.selector, isNameBlank = true },
 ) {
   const headless = missingServiceName(survey, workload)
@@ -43,7 +43,7 @@ export function newService(
   return { object: noted('One name and address for the pods', added), name: metadata.name, port }
 }
 
-function refusalOf(survey: Survey, workload: Workload): string | false {
+function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
   const [existing] = survey.servicesOf(workload)
   if (existing && !missingServiceName(survey, workload))
     return `It has the Service ${existing.metadata.name}`
@@ -51,7 +51,7 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
   return !mayListen && 'Its container has no port'
 }
 
-export const address = (survey: Survey, workload: Workload): Entry => ({
+export const address = (survey: AppIndex, workload: FileWorkload): AdditionEntry => ({
   id: 'service',
   label: 'An address',
   term: 'Service',
@@ -70,7 +70,7 @@ export const address = (survey: Survey, workload: Workload): Entry => ({
 })
 
 /** A host name is added to a Service. Until a web app has one, its menu shows the way there. */
-export function hostNameHint(survey: Survey, workload: Workload): readonly Entry[] {
+export function hostNameHint(survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] {
   if (workload.store || refusalOf(survey, workload)) return []
   const entry = { id: 'ingress', label: 'A host name', term: 'Ingress', kinds: ['Ingress'] }
   return [{ ...entry, disabled: 'Add an address first', draft: () => ({ summary: '' }) }]

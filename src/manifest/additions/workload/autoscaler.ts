@@ -1,14 +1,14 @@
 import type { Deployment } from '#engine/api/generated/apps-v1'
 import { webImageOf } from '#engine/lab/calls/web-servers'
 import { object } from '../builders'
-import { blank, type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
-import { hasReplicas, type Workload } from '../workload'
+import { blank, type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
+import { hasReplicas, type FileWorkload } from '../workload'
 import { dataOf } from './disk'
 import { editWorkload, hasExclusiveClaim, sharedLabels } from './edit-workload'
 import { fillResources } from './resources'
 
-function refusalOf(survey: Survey, workload: Workload): string | false {
+function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
   const { kind, store } = workload
   if (!hasReplicas(workload)) return `A ${kind} has no replicas`
   if (survey.referrers('HorizontalPodAutoscaler', workload.object).length > 0)
@@ -20,7 +20,7 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
 }
 
 /** Returns a warning for a web app whose pods each save their own files. */
-function ownFilesWarning(workload: Workload): string | false {
+function ownFilesWarning(workload: FileWorkload): string | false {
   const { label, saves } = webImageOf(workload.main) ?? {}
   const { persistentVolumeClaim, nfs } = dataOf(workload)?.mount?.volume ?? {}
   const isShared = nfs || (persistentVolumeClaim && workload.kind !== 'StatefulSet')
@@ -28,7 +28,7 @@ function ownFilesWarning(workload: Workload): string | false {
   return `Each pod of ${label} has its own ${saves}, so a second pod needs a disk that all share.`
 }
 
-export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
+export const autoscaler = (survey: AppIndex, workload: FileWorkload): AdditionEntry => ({
   id: 'autoscaler',
   label: 'An autoscaler',
   term: 'HorizontalPodAutoscaler',

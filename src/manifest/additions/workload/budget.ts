@@ -1,12 +1,12 @@
 import type { PodDisruptionBudget } from '#engine/api/generated/policy-v1'
 import { selectorMatches } from '#engine/api/machinery/selectors'
 import { budget } from '../builders'
-import { type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
-import { hasReplicas, type Workload } from '../workload'
+import { type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
+import { hasReplicas, type FileWorkload } from '../workload'
 import { editWorkload, sharedLabels } from './edit-workload'
 
-export function disruptionBudget(survey: Survey, workload: Workload): Entry {
+export function disruptionBudget(survey: AppIndex, workload: FileWorkload): AdditionEntry {
   const { kind, name, namespace, labels, selector } = workload
   const existing = survey
     .all<PodDisruptionBudget>('PodDisruptionBudget', namespace)

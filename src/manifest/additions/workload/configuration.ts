@@ -1,9 +1,9 @@
 // Settings and a password, each as variables or as files.
 import { variablesOf } from '#engine/lab/calls/settings'
 import { configMap, passwordVariable, secret } from '../builders'
-import { append, blank, type Entry, firstFree, noted, type Text } from '../draft'
-import type { Survey } from '../survey'
-import { freeMount, type Workload } from '../workload'
+import { append, blank, type AdditionEntry, firstFree, noted, type EditableText } from '../draft'
+import type { AppIndex } from '../survey'
+import { freeMount, type FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 
 const sources = [
@@ -14,7 +14,7 @@ const sources = [
     kind: 'ConfigMap',
     build: configMap,
     note: 'Keeps settings outside the image',
-    volume: (name: Text) => ({ configMap: { name } }),
+    volume: (name: EditableText) => ({ configMap: { name } }),
   },
   {
     id: 'password',
@@ -23,13 +23,13 @@ const sources = [
     kind: 'Secret',
     build: secret,
     note: 'Keeps a password outside the image',
-    volume: (secretName: Text) => ({ secret: { secretName } }),
+    volume: (secretName: EditableText) => ({ secret: { secretName } }),
   },
 ]
 
 type Source = (typeof sources)[number]
 
-function asVariables(survey: Survey, workload: Workload, { kind }: Source, name: Text) {
+function asVariables(survey: AppIndex, workload: FileWorkload, { kind }: Source, name: EditableText) {
   const { main, mainPath } = workload
   if (kind === 'ConfigMap') {
     const item = noted('Each setting becomes a variable', { configMapRef: { name } })
@@ -40,7 +40,7 @@ function asVariables(survey: Survey, workload: Workload, { kind }: Source, name:
   return append([...mainPath, 'env'], main.env, passwordVariable(blank(variable), name))
 }
 
-function asFiles(workload: Workload, { id, kind, volume }: Source, source: Text) {
+function asFiles(workload: FileWorkload, { id, kind, volume }: Source, source: EditableText) {
   const { main, mainPath, spec, specPath } = workload
   const free = freeMount(workload, id, `/etc/${id}`)
   const name = blank(free.name)
@@ -59,7 +59,7 @@ function asFiles(workload: Workload, { id, kind, volume }: Source, source: Text)
   ]
 }
 
-export const configuration = (survey: Survey, workload: Workload): readonly Entry[] =>
+export const configuration = (survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] =>
   sources.flatMap((source) =>
     [false, true].map((isFiles) => ({
       id: isFiles ? `${source.id}-files` : source.id,

@@ -1,16 +1,16 @@
 import { splitWords } from '#engine/lab/calls/products'
 import { variablesOf } from '#engine/lab/calls/settings'
 import { webImageOf, webServerOf } from '#engine/lab/calls/web-servers'
-import { append, blank, type Draft, type Entry, firstFree, noted, plain } from '../draft'
+import { append, blank, type DraftObject, type AdditionEntry, firstFree, noted, plain } from '../draft'
 import { neededLabel } from '../images'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { newService } from './address'
 import { editWorkload, needsDatabase } from './edit-workload'
 import { loginOf } from './login'
 
 /** Returns the Service that leads to a workload's port. `object` is undefined if it exists. */
-function serviceFor(survey: Survey, callee: Workload, isNameBlank: boolean) {
+function serviceFor(survey: AppIndex, callee: FileWorkload, isNameBlank: boolean) {
   const named = callee.main.ports?.find(({ containerPort }) => containerPort === callee.port)?.name
   for (const { metadata, spec } of survey.servicesOf(callee)) {
     const found = spec.ports?.find(({ port, targetPort = port }) =>
@@ -24,7 +24,7 @@ function serviceFor(survey: Survey, callee: Workload, isNameBlank: boolean) {
 }
 
 /** Returns the first part of the variables' names, such as `DB`. */
-function prefixOf(survey: Survey, caller: Workload, { store }: Workload): string {
+function prefixOf(survey: AppIndex, caller: FileWorkload, { store }: FileWorkload): string {
   const isSql = store?.family === 'postgres' || store?.family === 'mysql'
   const word = isSql ? 'db' : (store?.family ?? store?.names.split(/[ /-]/)[0] ?? 'api')
   const names = [...variablesOf(survey.callerOf(caller)).keys()]
@@ -32,7 +32,7 @@ function prefixOf(survey: Survey, caller: Workload, { store }: Workload): string
   return firstFree(word.toUpperCase(), isTaken, '')
 }
 
-function variablesFor(survey: Survey, caller: Workload, callee: Workload, host: object) {
+function variablesFor(survey: AppIndex, caller: FileWorkload, callee: FileWorkload, host: object) {
   const needs = webImageOf(caller.main)?.needs
   const prefix = needs?.prefix ?? prefixOf(survey, caller, callee)
   const nameOf = (part: string) => (needs ? `${prefix}_${part}` : blank(`${prefix}_${part}`))
@@ -49,7 +49,7 @@ function variablesFor(survey: Survey, caller: Workload, callee: Workload, host: 
   return [noted(note, { name: nameOf(callee.store ? 'HOST' : 'URL'), ...host }), ...login]
 }
 
-function draftConnection(survey: Survey, caller: Workload, callee: Workload): Draft {
+function draftConnection(survey: AppIndex, caller: FileWorkload, callee: FileWorkload): DraftObject {
   const suffix = callee.namespace === caller.namespace ? '' : `.${callee.namespace}`
   // A name that is only a part of the variable's value can't change together with it.
   const isNameBlank = !suffix && callee.port === callee.store?.port
@@ -73,13 +73,13 @@ function draftConnection(survey: Survey, caller: Workload, callee: Workload): Dr
 }
 
 /** Returns the workloads whose requests reach a workload, also through others. */
-function upstreamOf(survey: Survey, workload: Workload): ReadonlySet<Workload> {
+function upstreamOf(survey: AppIndex, workload: FileWorkload): ReadonlySet<FileWorkload> {
   const found = new Set([workload])
   for (const one of found) for (const caller of survey.callersOf(one)) found.add(caller)
   return found
 }
 
-function refusalOf(survey: Survey, caller: Workload, callee: Workload): string | false {
+function refusalOf(survey: AppIndex, caller: FileWorkload, callee: FileWorkload): string | false {
   if (survey.calls(caller, callee)) return 'It is connected already'
   if (Object.keys(callee.selector).length === 0) return `Add an address to ${callee.name} first`
   if (needsDatabase(survey, callee)) return `${callee.name} needs its database first`
@@ -93,7 +93,7 @@ function refusalOf(survey: Survey, caller: Workload, callee: Workload): string |
   return !login.NAME && `${callee.name} sets no ${splitWords(callee.store?.login?.database)[0]}`
 }
 
-export function connections(survey: Survey, caller: Workload): readonly Entry[] {
+export function connections(survey: AppIndex, caller: FileWorkload): readonly AdditionEntry[] {
   const common = { id: 'connection', term: 'env' }
   const none = (disabled: string) => [
     { ...common, label: 'A connection', disabled, draft: () => ({ summary: '' }) },

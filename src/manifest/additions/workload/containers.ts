@@ -1,9 +1,9 @@
 // A second container, and an init container.
 import { containersOf } from '#engine/api/workloads/pod-containers'
-import { append, blank, type Entry, firstFree, noted } from '../draft'
+import { append, blank, type AdditionEntry, firstFree, noted } from '../draft'
 import { endless, shell } from '../images'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 import { resourcesLike } from './resources'
 
@@ -13,7 +13,7 @@ const unprivilegedUser = 1000
  * An autoscaler needs the requests of all containers, and a rule that demands a security context of the
  * main container demands it of all.
  */
-function containerBeside({ spec, main }: Workload, base: string, script: string) {
+function containerBeside({ spec, main }: FileWorkload, base: string, script: string) {
   const name = firstFree(base, (free) => containersOf(spec).some((one) => one.name === free))
   const { runAsNonRoot, runAsUser } = { ...spec.securityContext, ...main.securityContext }
   const user = runAsNonRoot && !runAsUser ? { runAsUser: unprivilegedUser } : undefined
@@ -22,7 +22,7 @@ function containerBeside({ spec, main }: Workload, base: string, script: string)
   return { ...shell(blank(name), script), resources: resourcesLike(main), securityContext }
 }
 
-function secondContainer(workload: Workload) {
+function secondContainer(workload: FileWorkload) {
   const { spec, specPath, isBatch } = workload
   const container = containerBeside(workload, 'sidecar', endless('running'))
   if (!isBatch) {
@@ -34,13 +34,13 @@ function secondContainer(workload: Workload) {
   return append([...specPath, 'initContainers'], spec.initContainers, item)
 }
 
-function initContainer(workload: Workload) {
+function initContainer(workload: FileWorkload) {
   const container = containerBeside(workload, 'setup', 'echo prepared')
   const item = noted('Must finish before the other containers start', container)
   return append([...workload.specPath, 'initContainers'], workload.spec.initContainers, item)
 }
 
-export const containers = (survey: Survey, workload: Workload): readonly Entry[] => [
+export const containers = (survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] => [
   {
     id: 'sidecar',
     label: 'A second container',

@@ -12,9 +12,9 @@ import {
 import { type WebServer, webImageOf, webServerOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
 import { claim, claimSpec } from '../builders'
-import { append, blank, type Draft, type Entry, noted, type Text, unknown } from '../draft'
-import type { Survey } from '../survey'
-import { freeMount, type Workload, withClaimTemplates } from '../workload'
+import { append, blank, type DraftObject, type AdditionEntry, noted, type EditableText, unknown } from '../draft'
+import type { AppIndex } from '../survey'
+import { freeMount, type FileWorkload, withClaimTemplates } from '../workload'
 import { editWorkload, recreateStrategy } from './edit-workload'
 
 const bitnamiUser = 1001
@@ -25,7 +25,7 @@ const parentOf = (path: string) => path.replace(/\/[^/]*$/, '')
 export const diskPathOf = ({ root, saves }: WebServer) => (saves ? root : `${parentOf(root)}/data`)
 
 /** Undefined unless the image keeps its data in a known folder. `mount` is the one that has it now. */
-export function dataOf(workload: Workload) {
+export function dataOf(workload: FileWorkload) {
   const spec = withClaimTemplates(workload)
   const server = webServerOf(workload.main)
   const data = server ? undefined : dataDirectoryOf(spec)
@@ -36,7 +36,7 @@ export function dataOf(workload: Workload) {
 }
 
 /** Returns where to mount a new disk for a data folder. The image's documented place is preferred. */
-function mountPathFor({ store, main }: Workload, path: string): string {
+function mountPathFor({ store, main }: FileWorkload, path: string): string {
   const usual = store && defaultDirectory({ product: store, container: main })
   const place = usual && isBitnami(main) ? parentOf(usual) : usual
   return place && isWithin(path, place) ? place : path
@@ -46,7 +46,7 @@ function mountPathFor({ store, main }: Workload, path: string): string {
  * Returns what keeps a database's data out of a disk's top folder, which has `lost+found`. The kubelet
  * creates a `subPath` as root, so a server that must own its folder gets a variable instead.
  */
-function subfolderFor({ store, main, mainPath }: Workload, path: string) {
+function subfolderFor({ store, main, mainPath }: FileWorkload, path: string) {
   if (!store || store.family === 'redis' || store.family === 'mongo') return {}
   const name = store.subdirectoryBy
   if (!name) return { subPath: noted("A subfolder, without the disk's lost+found", 'data') }
@@ -67,7 +67,7 @@ function subfolderFor({ store, main, mainPath }: Workload, path: string) {
  * Returns the edits that mount a claim, or without one a claim template, with the volume's name. An
  * emptyDir that has the data is replaced, and a mount that lacks its volume gets the disk.
  */
-export function mountDisk(workload: Workload, claimName?: Text) {
+export function mountDisk(workload: FileWorkload, claimName?: EditableText) {
   const { main, mainPath, spec, specPath } = workload
   const data = dataOf(workload)
   const old = data
@@ -107,7 +107,7 @@ export function mountDisk(workload: Workload, claimName?: Text) {
 }
 
 /** Returns the edits that keep two pods from needing the disk at once. */
-function onePodAtATime(workload: Workload): readonly FieldEdit[] {
+function onePodAtATime(workload: FileWorkload): readonly FieldEdit[] {
   const { kind, object } = workload
   if (kind === 'Deployment') return recreateStrategy(workload)
   const { concurrencyPolicy = 'Allow' } = (object as CronJob).spec
@@ -117,7 +117,7 @@ function onePodAtATime(workload: Workload): readonly FieldEdit[] {
 }
 
 /** A new disk belongs to root. */
-function writableByUser({ main, spec, specPath, store }: Workload): readonly FieldEdit[] {
+function writableByUser({ main, spec, specPath, store }: FileWorkload): readonly FieldEdit[] {
   const { runAsUser, fsGroup } = { ...spec.securityContext, ...main.securityContext }
   const user = runAsUser ?? (isBitnami(main) ? bitnamiUser : (store ?? webImageOf(main))?.user)
   if (!user || fsGroup !== undefined) return []
@@ -126,13 +126,13 @@ function writableByUser({ main, spec, specPath, store }: Workload): readonly Fie
 }
 
 /** Undefined if the default class will do, or if no class creates disks. */
-function classNameOf(survey: Survey): string | undefined {
+function classNameOf(survey: AppIndex): string | undefined {
   const classes = survey.all<StorageClass>('StorageClass')
   if (defaultClassOf(classes)) return undefined
   return classes.find(({ provisioner }) => provisioner !== noProvisioner)?.metadata.name
 }
 
-function draftDisk(survey: Survey, workload: Workload): Draft {
+function draftDisk(survey: AppIndex, workload: FileWorkload): DraftObject {
   const { kind, name, namespace, object } = workload
   const className = classNameOf(survey)
   const others = [...onePodAtATime(workload), ...writableByUser(workload)]
@@ -153,7 +153,7 @@ function draftDisk(survey: Survey, workload: Workload): Draft {
   return editWorkload(survey, workload, { noun: 'a disk', edits, needed })
 }
 
-function refusalOf(survey: Survey, workload: Workload): string | false {
+function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
   const { kind, object, store } = workload
   const data = dataOf(workload)
   const hasOther =
@@ -170,7 +170,7 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
   return count > 1 && `${count} pods on different nodes can't share a disk`
 }
 
-export const disk = (survey: Survey, workload: Workload): Entry => ({
+export const disk = (survey: AppIndex, workload: FileWorkload): AdditionEntry => ({
   id: 'disk',
   label: 'A disk',
   term: 'PersistentVolumeClaim',

@@ -6,12 +6,12 @@ import { dataDirectoryOf } from '#engine/lab/calls/data-directory'
 import { variablesOf } from '#engine/lab/calls/settings'
 import { webImageOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
-import { type Draft, firstFree, noted } from '../draft'
+import { type DraftObject, firstFree, noted } from '../draft'
 import { databaseWarning } from '../images'
-import type { Survey } from '../survey'
-import { type Workload, withClaimTemplates, workloadOf } from '../workload'
+import type { AppIndex } from '../survey'
+import { type FileWorkload, withClaimTemplates, workloadOf } from '../workload'
 
-interface WorkloadDraft extends Pick<Draft, 'warnings'> {
+interface WorkloadDraft extends Pick<DraftObject, 'warnings'> {
   /** What it gets, such as `a disk`. */
   readonly noun: string
   readonly edits?: readonly FieldEdit[]
@@ -22,7 +22,7 @@ interface WorkloadDraft extends Pick<Draft, 'warnings'> {
 }
 
 /** Returns a warning for a web app that needs a database, and names none. */
-export function needsDatabase(survey: Survey, workload: Workload): string | false {
+export function needsDatabase(survey: AppIndex, workload: FileWorkload): string | false {
   const app = webImageOf(workload.main)
   if (!app?.needs) return false
   const hasHost = variablesOf(survey.callerOf(workload)).has(`${app.needs.prefix}_HOST`)
@@ -30,7 +30,7 @@ export function needsDatabase(survey: Survey, workload: Workload): string | fals
 }
 
 /** Returns the reason why no object can select only this workload's pods. False if one can. */
-export function sharedLabels(survey: Survey, workload: Workload): string | false {
+export function sharedLabels(survey: AppIndex, workload: FileWorkload): string | false {
   const { kind, name, namespace, selector } = workload
   const other = survey.workloads.find(
     (one) =>
@@ -43,7 +43,7 @@ export function sharedLabels(survey: Survey, workload: Workload): string | false
 }
 
 /** Whether a workload's pods have a claim that only one node at a time can use. */
-export function hasExclusiveClaim(survey: Survey, { spec, namespace }: Workload): boolean {
+export function hasExclusiveClaim(survey: AppIndex, { spec, namespace }: FileWorkload): boolean {
   const isShared = (name: string) =>
     survey
       .find<PersistentVolumeClaim>('PersistentVolumeClaim', name, namespace)
@@ -53,20 +53,20 @@ export function hasExclusiveClaim(survey: Survey, { spec, namespace }: Workload)
 }
 
 /** Returns the edit that makes a Deployment stop its old pod before it starts the new one. */
-export function recreateStrategy({ kind, object }: Workload): readonly FieldEdit[] {
+export function recreateStrategy({ kind, object }: FileWorkload): readonly FieldEdit[] {
   if (kind !== 'Deployment' || (object as Deployment).spec.strategy?.type === 'Recreate') return []
   const value = noted('The old pod frees the disk first', { type: 'Recreate' })
   return [{ path: ['spec', 'strategy'], value }]
 }
 
-const changesPods = ({ templatePath }: Workload, edits: readonly FieldEdit[]) =>
+const changesPods = ({ templatePath }: FileWorkload, edits: readonly FieldEdit[]) =>
   edits.some(({ path }) => path[templatePath.length] === 'spec')
 
 /**
  * A rolling update hangs if its new pod lands on another node than the old pod with the disk. A strategy
  * that the user wrote stays, and so does the default for several pods, which `Recreate` would all stop.
  */
-function rolloutEdits(survey: Survey, workload: Workload, edits: readonly FieldEdit[]) {
+function rolloutEdits(survey: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
   const { strategy, replicas = 1 } = (workload.object as Deployment).spec
   if (strategy || replicas > 1) return []
   const startsRollout = survey.live(workload.object) && changesPods(workload, edits)
@@ -75,7 +75,7 @@ function rolloutEdits(survey: Survey, workload: Workload, edits: readonly FieldE
   return mayHang ? recreateStrategy(workload) : []
 }
 
-function restartWarnings(survey: Survey, workload: Workload, edits: readonly FieldEdit[]) {
+function restartWarnings(survey: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
   const live = workloadOf(survey.live(workload.object) ?? { metadata: { name: '' } })
   const { kind, name } = workload
   if (!live || !(changesPods(workload, edits) || (kind === 'Job' && edits.length > 0))) return []
@@ -90,7 +90,7 @@ function restartWarnings(survey: Survey, workload: Workload, edits: readonly Fie
   ]
 }
 
-export function editWorkload(survey: Survey, workload: Workload, draft: WorkloadDraft): Draft {
+export function editWorkload(survey: AppIndex, workload: FileWorkload, draft: WorkloadDraft): DraftObject {
   const { noun, edits = [], needed, following = [], warnings = [] } = draft
   const { name, index = 0 } = workload
   return {
@@ -106,7 +106,7 @@ export function editWorkload(survey: Survey, workload: Workload, draft: Workload
 }
 
 /** Returns the labels that select a workload's pods, with the edit that gives them one if they have none. */
-export function labelPods(survey: Survey, { name, selector, templatePath }: Workload) {
+export function labelPods(survey: AppIndex, { name, selector, templatePath }: FileWorkload) {
   if (Object.keys(selector).length > 0) return { selector, edits: [] }
   const app = firstFree(name, (free) => survey.workloads.some(({ labels }) => labels.app === free))
   const value = noted('Other objects find the pod by this label', { app })

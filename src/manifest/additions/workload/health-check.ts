@@ -1,9 +1,9 @@
 import { isWithin } from '#engine/lab/calls/data-directory'
 import { webServerOf } from '#engine/lab/calls/web-servers'
 import { portCheck } from '../builders'
-import { blank, type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import { blank, type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { diskPathOf } from './disk'
 import { editWorkload } from './edit-workload'
 
@@ -23,7 +23,7 @@ const probes = [
 ] as const
 
 /** Whether it is known to answer at `/`: no volume replaces its pages or its configuration. */
-function servesOwnPage({ main, port }: Workload): boolean {
+function servesOwnPage({ main, port }: FileWorkload): boolean {
   const server = webServerOf(main)
   if (!server || server.needs || server.web.port !== port) return false
   return !main.volumeMounts?.some(
@@ -33,14 +33,14 @@ function servesOwnPage({ main, port }: Workload): boolean {
   )
 }
 
-function probeOf(workload: Workload, field: (typeof probes)[number]['field']): object {
+function probeOf(workload: FileWorkload, field: (typeof probes)[number]['field']): object {
   if (servesOwnPage(workload)) return { httpGet: { path: blank('/'), port: workload.port } }
   const mustWait = field === 'livenessProbe' && !workload.main.startupProbe
   const initialDelaySeconds = mustWait ? noted('Gives it time to start', blank(60)) : undefined
   return { ...portCheck(workload.port), initialDelaySeconds }
 }
 
-export const healthChecks = (survey: Survey, workload: Workload): readonly Entry[] =>
+export const healthChecks = (survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] =>
   probes.map(({ id, field, label, note }) => ({
     id,
     label,

@@ -2,24 +2,24 @@
 import type { EnvVar } from '#engine/api/generated/core-v1'
 import { splitWords } from '#engine/lab/calls/products'
 import { variablesOf } from '#engine/lab/calls/settings'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 
 /** A variable without its name. */
-export type Value = Omit<EnvVar, 'name'>
+export type EnvValue = Omit<EnvVar, 'name'>
 
 /** A part is undefined if the database doesn't set it. */
-export interface Login {
-  readonly USER?: Value | undefined
-  readonly PASSWORD?: Value | undefined
-  readonly NAME?: Value | undefined
+export interface DatabaseLogin {
+  readonly USER?: EnvValue | undefined
+  readonly PASSWORD?: EnvValue | undefined
+  readonly NAME?: EnvValue | undefined
 }
 
-export function loginOf(survey: Survey, database: Workload): Login {
+export function loginOf(survey: AppIndex, database: FileWorkload): DatabaseLogin {
   const { login } = database.store ?? {}
   if (!login) return {}
   const variables = variablesOf(survey.callerOf(database))
-  const readOne = (name: string): Value | undefined => {
+  const readOne = (name: string): EnvValue | undefined => {
     const { value, valueFrom } = database.main.env?.findLast((one) => one.name === name) ?? {}
     if (valueFrom) return { valueFrom }
     if (value) return { value }

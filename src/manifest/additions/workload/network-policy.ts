@@ -1,18 +1,18 @@
 import type { Service } from '#engine/api/generated/core-v1'
 import type { Ingress } from '#engine/api/generated/networking-v1'
 import { object } from '../builders'
-import { type Entry, noted } from '../draft'
+import { type AdditionEntry, noted } from '../draft'
 import { ingressControllerOf } from '../ingress-controller'
-import { evaluate, type Peer, peerItem, selectsByLabel } from '../policies'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import { evaluate, type PolicyPeer, peerItem, selectsByLabel } from '../policies'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { editWorkload, labelPods, sharedLabels } from './edit-workload'
 
 /** Returns the controller of each Ingress that leads to a Service. An unknown one is undefined. */
-const controllersOf = (survey: Survey, service: Service): readonly (Peer | undefined)[] =>
+const controllersOf = (survey: AppIndex, service: Service): readonly (PolicyPeer | undefined)[] =>
   survey.referrers('Ingress', service).map((one) => ingressControllerOf(survey, one as Ingress))
 
-function refusalOf(survey: Survey, workload: Workload): string | false {
+function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
   const anyCall = { from: undefined, to: workload, port: 0, protocol: 'TCP' }
   const existing = evaluate(survey, anyCall, 'ingress').policies.find(selectsByLabel)
   if (existing) return `It has the policy ${existing.metadata.name}`
@@ -30,7 +30,7 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
 }
 
 /** Admits those that call it today, or else its namespace. */
-function rulesOf(survey: Survey, workload: Workload): readonly object[] {
+function rulesOf(survey: AppIndex, workload: FileWorkload): readonly object[] {
   const controllers = survey
     .servicesOf(workload)
     .flatMap((service) => controllersOf(survey, service))
@@ -46,7 +46,7 @@ function rulesOf(survey: Survey, workload: Workload): readonly object[] {
   )
 }
 
-export const networkPolicy = (survey: Survey, workload: Workload): Entry => ({
+export const networkPolicy = (survey: AppIndex, workload: FileWorkload): AdditionEntry => ({
   id: 'network-policy',
   label: 'Who may call it',
   term: 'NetworkPolicy',

@@ -1,13 +1,13 @@
 import { object } from '../builders'
-import { blank, type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import { blank, type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 
 const apiGroup = 'rbac.authorization.k8s.io'
 const kinds = ['ServiceAccount', 'Role', 'RoleBinding']
 
-export function permissions(survey: Survey, workload: Workload): Entry {
+export function permissions(survey: AppIndex, workload: FileWorkload): AdditionEntry {
   const { name, namespace, spec, specPath } = workload
   const account = spec.serviceAccountName || spec.serviceAccount || 'default'
   return {

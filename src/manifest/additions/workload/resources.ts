@@ -4,9 +4,9 @@ import { isStandIn } from '#engine/lab/calls/stand-in-images'
 import { findServer } from '#engine/lab/calls/store-products'
 import { webServerOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
-import { blank, type Entry, noted } from '../draft'
-import type { Survey } from '../survey'
-import type { Workload } from '../workload'
+import { blank, type AdditionEntry, noted } from '../draft'
+import type { AppIndex } from '../survey'
+import type { FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 
 type Resource = 'cpu' | 'memory'
@@ -47,7 +47,7 @@ function missingValues(container: Container, side: Side, names: readonly Resourc
 
 /** Returns the edits that give each container the values that it lacks. */
 export function fillResources(
-  { spec, specPath }: Workload,
+  { spec, specPath }: FileWorkload,
   side: Side,
   names: readonly Resource[],
 ): readonly FieldEdit[] {
@@ -73,7 +73,7 @@ export function resourcesLike({ resources = {} }: Container): object | undefined
     : undefined
 }
 
-export function resources(survey: Survey, workload: Workload): Entry {
+export function resources(survey: AppIndex, workload: FileWorkload): AdditionEntry {
   const edits = (['requests', 'limits'] as const).flatMap((side) =>
     fillResources(workload, side, ['cpu', 'memory']),
   )

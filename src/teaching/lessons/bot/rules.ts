@@ -7,7 +7,7 @@ import { shownNames } from '../format/show'
 import { describeFailure, hasFailed, type PlayedCommand } from '../play/commands'
 
 /** A step's final status, and the commands that were played in it. */
-export interface Attempt {
+export interface StepAttempt {
   readonly status: StepStatus
   readonly commands: readonly PlayedCommand[]
 }
@@ -21,7 +21,7 @@ export const describeError = (check: CheckStatus | undefined): string | undefine
   check?.error && `Its check failed: ${check.error.replace(/\.?$/, '.')}`
 
 /** Describes the last command that failed. Undefined if none did. */
-export function describeCommands({ commands }: Pick<Attempt, 'commands'>): string | undefined {
+export function describeCommands({ commands }: Pick<StepAttempt, 'commands'>): string | undefined {
   const failed = commands.findLast(hasFailed)
   return failed && describeFailure(failed)
 }
@@ -49,7 +49,7 @@ export function checkIdle(step: Step, status: StepStatus): readonly Problem[] {
 /** Rule 2: the solution finishes the step within ten minutes, with no mistake shown. */
 export function checkSolution(
   step: Step,
-  attempt: Attempt,
+  attempt: StepAttempt,
   beforeMoves: StepStatus,
 ): readonly Problem[] {
   const shown = step.mistakes.flatMap(({ message: item }, index) => {
@@ -63,7 +63,7 @@ export function checkSolution(
   return [...(attempt.status.doneAt === undefined ? unmetGoals(step, attempt) : []), ...shown]
 }
 
-function unmetGoals(step: Step, attempt: Attempt): readonly Problem[] {
+function unmetGoals(step: Step, attempt: StepAttempt): readonly Problem[] {
   const lead = `The solution doesn't finish "${step.title}" within ten minutes.`
   const commands =
     attempt.commands.length === 0
@@ -127,7 +127,7 @@ export function checkMistakeMoves({ message, moves }: Mistake): readonly Problem
 }
 
 /** Rule 4: each mistake shows its message and doesn't finish the step. */
-export function checkMistake(step: Step, mistake: Mistake, attempt: Attempt): readonly Problem[] {
+export function checkMistake(step: Step, mistake: Mistake, attempt: StepAttempt): readonly Problem[] {
   const { status } = attempt
   const index = step.mistakes.indexOf(mistake)
   const { line } = mistake.message

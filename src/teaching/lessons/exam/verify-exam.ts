@@ -2,7 +2,7 @@
 import type { LabCommand } from '#engine/lab/commands/commands'
 import { durationText } from '#engine/lab/explanations/words'
 import type { StepStatus, TaskResult } from '#engine/lab/lessons/lesson-step'
-import { type Input, isSpeed, type RecordedRun, stepBegunBy } from '#engine/lab/runs/run'
+import { type RunInput, isSpeed, type RecordedRun, stepBegunBy } from '#engine/lab/runs/run'
 import { type Micros, minutes } from '#engine/sim/time'
 import { finishExam } from '../play/exam'
 import type { SittingReport } from '../results/result-file'
@@ -50,7 +50,7 @@ export async function verifyExam(
   return { ...score, duration, isOvertime: duration > exam!.duration + overtimeMax }
 }
 
-const isFinish = (input: Input): boolean =>
+const isFinish = (input: RunInput): boolean =>
   'command' in input && input.command.type === 'finishExam'
 
 function verifyCommands({ inputs }: RecordedRun): void {

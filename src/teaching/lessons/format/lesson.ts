@@ -42,7 +42,7 @@ export interface FileChange {
 export type Move = Script | LessonFile
 
 /** Text to show. HTML and images in the file become plain text. */
-export type Block =
+export type TextBlock =
   | { readonly type: 'paragraph'; readonly children: readonly Inline[] }
   | { readonly type: 'list'; readonly isOrdered: boolean; readonly items: readonly Text[] }
   /** Its first row is the header. */
@@ -52,7 +52,7 @@ export type Block =
   | { readonly type: 'listing'; readonly text: string }
   | Move
 
-export type Text = readonly Block[]
+export type Text = readonly TextBlock[]
 
 /** A choice, a goal or a mistake's message: a sentence, and the CEL check that it describes. */
 export interface CheckedItem {

@@ -4,7 +4,7 @@ import type { Code, Nodes, PhrasingContent, Root, RootContent } from 'mdast'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table'
 import { gfmTable } from 'micromark-extension-gfm-table'
-import type { Block, Inline, Problem, Text } from './lesson'
+import type { TextBlock, Inline, Problem, Text } from './lesson'
 import { fileNameLengthMax } from './limits'
 import { splitCommands } from './script'
 
@@ -99,7 +99,7 @@ function sourceOf({ position }: Nodes, { source }: ParseContext): string {
 
 export function toText(nodes: readonly RootContent[], context: ParseContext): Text {
   const htmlAt = (index: number) => (nodes[index]?.type === 'html' ? nodes[index].value.trim() : '')
-  const text: Block[] = []
+  const text: TextBlock[] = []
   for (let index = 0; index < nodes.length; index += 1) {
     const [start, summary = 'Details', prose = '', closing] = detailsStart.exec(htmlAt(index)) ?? []
     const end = !start
@@ -124,7 +124,7 @@ export function toText(nodes: readonly RootContent[], context: ParseContext): Te
  * Undefined unless the paragraph is a table. It is parsed on its own, so that the file's structure
  * stays as in earlier versions.
  */
-function toTable(source: string, context: ParseContext): Block | undefined {
+function toTable(source: string, context: ParseContext): TextBlock | undefined {
   if (!/^.*\|.*\n\s*[|:-]/.test(source)) return undefined
   const text = source.replace(/\n[ >]+/g, '\n')
   const { children } = fromMarkdown(text, {
@@ -171,7 +171,7 @@ function convertBlock(node: RootContent, context: ParseContext): Text {
   }
 }
 
-function convertCode(node: Code, { problems, version, patches }: ParseContext): Block {
+function convertCode(node: Code, { problems, version, patches }: ParseContext): TextBlock {
   const line = lineOf(node) + 1
   if (node.meta) {
     if (node.lang === 'diff' && version >= 3) patches?.add(line)

@@ -1,4 +1,4 @@
-import { isComplete, parseSource, Source } from '#engine/userland/shell/language/source'
+import { isComplete, parseSource, ShellSource } from '#engine/userland/shell/language/source'
 import type { Script } from './lesson'
 
 /** One top-level command of a script: a pipeline, a loop, or a line with its here-documents. */
@@ -14,7 +14,7 @@ export interface ShellCommand {
  * line of a syntax error on, the script stays whole.
  */
 export function splitCommands({ text, line }: Script): readonly ShellCommand[] {
-  const source = new Source(text, line - 1)
+  const source = new ShellSource(text, line - 1)
   const { statements, syntaxError } = parseSource(source, 'bash')
   const starts = statements.map(({ pos }) => pos)
   if (syntaxError)

@@ -11,21 +11,21 @@ import { celString } from './cel-text'
 import { proposeGoals } from './goals'
 import { guardGoals } from './guard-goals'
 import { journalEntries, quoteCommand } from './journal-commands'
-import { type Goal, type Mark, presetOf, type Snapshot } from './recording'
-import { type DraftMove, type Script, scriptsOf, settleCommand } from './scripts'
+import { type Goal, type StepBoundary, presetOf, type RecordedState } from './recording'
+import { type DraftMove, type RecordedScript, scriptsOf, settleCommand } from './scripts'
 
-export interface DraftStep extends Script {
+export interface DraftStep extends RecordedScript {
   readonly goals: readonly Goal[]
 }
 
-export interface Draft extends Pick<Start, 'preset' | 'hasCalls'> {
+export interface LessonDraft extends Pick<Start, 'preset' | 'hasCalls'> {
   /** The goals of the `Start` aren't written. They show whether its commands rebuild the cluster. */
   readonly start: DraftStep
   readonly steps: readonly DraftStep[]
 }
 
 /** The run's spec must be a preset's. A step in which nothing happened is left out. */
-export async function draftLesson(lab: LabChannel, marks: readonly Mark[]): Promise<Draft> {
+export async function draftLesson(lab: LabChannel, marks: readonly StepBoundary[]): Promise<LessonDraft> {
   const { spec, inputs } = await lab.run()
   const typed = await lab.inspect({ kind: 'recording' })
   const entries = journalEntries(inputs, typed?.kind === 'recording' ? typed.commands : [])
@@ -52,7 +52,7 @@ export async function draftLesson(lab: LabChannel, marks: readonly Mark[]): Prom
 }
 
 /** A file may be older than the changes of earlier steps, so a step that applies one must keep them. */
-function guardEarlierSteps(step: DraftStep, earlier: readonly Mark[], end: Mark): DraftStep {
+function guardEarlierSteps(step: DraftStep, earlier: readonly StepBoundary[], end: StepBoundary): DraftStep {
   if (!step.moves.some((move) => typeof move === 'string' && /\b(apply|replace) /.test(move)))
     return step
   const shared = (goals: readonly Goal[], others: readonly Goal[]) =>
@@ -97,7 +97,7 @@ function withinLimits(step: DraftStep): DraftStep {
 }
 
 /** The part of a snapshot that a new cluster has too. */
-function asNew({ objects, pods, machines }: Snapshot): Snapshot {
+function asNew({ objects, pods, machines }: RecordedState): RecordedState {
   return {
     objects: objects.flatMap((object) => {
       if (object.kind === 'Node') return { ...object, spec: {} }
@@ -113,7 +113,7 @@ function asNew({ objects, pods, machines }: Snapshot): Snapshot {
  * Plays a draft as the bot would, in a new, paused cluster of its preset. Keeps the goals that are
  * false at their step's start and true at its end, and warns of whatever differs from the recording.
  */
-export async function rehearse(lab: LabChannel, draft: Draft): Promise<Draft> {
+export async function rehearse(lab: LabChannel, draft: LessonDraft): Promise<LessonDraft> {
   const start = await rehearseStart(lab, draft)
   const steps: DraftStep[] = []
   for (const [index, recorded] of draft.steps.entries()) {
@@ -161,7 +161,7 @@ async function beginWith(lab: LabChannel, step: number, goals: readonly Goal[]) 
   return (await readStatus(lab)).status
 }
 
-async function rehearseStart(lab: LabChannel, { preset, start }: Draft): Promise<DraftStep> {
+async function rehearseStart(lab: LabChannel, { preset, start }: LessonDraft): Promise<DraftStep> {
   const warnings = [...start.warnings]
   const moves: DraftMove[] = []
   const onCommand = (played: PlayedCommand) => void warnings.push(...failureWarnings(played))

@@ -10,7 +10,7 @@ import { policyOf, roleOf, serviceAccountUser, subjectNamespace } from '#engine/
 import { variablesOf } from '#engine/lab/calls/settings'
 import { celLiteral, celString } from './cel-text'
 import { argsOf } from './generated-names'
-import { type Difference, find, type Goal, idOf, manifestIn, type Snapshot } from './recording'
+import { type Difference, find, type Goal, idOf, manifestIn, type RecordedState } from './recording'
 
 /** A goal that takes the place of the goals for some fields of its object. */
 type Effect = Goal & { readonly replaces: RegExp; readonly needsNewPods?: true }
@@ -34,7 +34,7 @@ export function effectOf(object: KubeObject, difference: Difference): Effect | u
 }
 
 /** Policies add up, so the goal is about all those of the namespace. */
-function policyEffect({ metadata: { namespace } }: KubeObject, { objects }: Snapshot): Effect {
+function policyEffect({ metadata: { namespace } }: KubeObject, { objects }: RecordedState): Effect {
   const specs = objects
     .filter(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.namespace === namespace)
     .map((policy) => (policy as NetworkPolicy).spec)
@@ -46,7 +46,7 @@ function policyEffect({ metadata: { namespace } }: KubeObject, { objects }: Snap
   }
 }
 
-function serviceEffect(service: Service, snapshot: Snapshot): Effect | undefined {
+function serviceEffect(service: Service, snapshot: RecordedState): Effect | undefined {
   const { ports = [], type } = service.spec
   const backends = snapshot.objects.filter((other) =>
     serviceSelects(service, { ...other.metadata, labels: templateOf(other)?.metadata.labels }),
@@ -81,7 +81,7 @@ function serviceEffect(service: Service, snapshot: Snapshot): Effect | undefined
 }
 
 /** The variables that new pods would get from ConfigMaps and Secrets. */
-function configuredVariables(snapshot: Snapshot, id: string) {
+function configuredVariables(snapshot: RecordedState, id: string) {
   const object = find(snapshot, id)
   if (!object) return []
   const [template, { namespace = '' }] = [templateOf(object)!, object.metadata]
@@ -150,7 +150,7 @@ function roleEffect(role: Role): Effect | undefined {
 }
 
 /** For each subject of each binding, a test of whether the binding grants `r` of `newRights()`. */
-function grantsIn({ objects }: Snapshot) {
+function grantsIn({ objects }: RecordedState) {
   const policy = policyOf(objects)
   const bindings = objects.filter(({ kind = '' }) =>
     /^(Cluster)?RoleBinding$/.test(kind),

@@ -16,11 +16,11 @@ import {
   idOf,
   manifestIn,
   type PodSummary,
-  type Snapshot,
+  type RecordedState,
 } from './recording'
 
 /** A goal, and whether it holds in a snapshot. */
-type Fact = readonly [sentence: string, check: string, holds: (snapshot: Snapshot) => unknown]
+type Fact = readonly [sentence: string, check: string, holds: (snapshot: RecordedState) => unknown]
 
 const fieldAt = (object: unknown, path: string): unknown => path.split('.').reduce(fieldOf, object)
 
@@ -51,7 +51,7 @@ export function proposeGoals(difference: Difference): readonly Goal[] {
 }
 
 /** The other workers stay in view, because pods move to them. */
-const machineFocus = ({ machines }: Snapshot, id: string): string =>
+const machineFocus = ({ machines }: RecordedState, id: string): string =>
   machines.some((machine) => machine.id === id && machine.role === 'worker')
     ? 'workers'
     : 'machines'
@@ -65,8 +65,8 @@ const newlyTrue = (
     .filter(([, , holds]) => !holds(before) && holds(after))
     .map(([sentence, check]) => ({ sentence, check, unchecked }))
 
-function machineFacts(id: string, before: Snapshot): readonly Fact[] {
-  const machine = ({ machines }: Snapshot) => machines.find((other) => other.id === id)
+function machineFacts(id: string, before: RecordedState): readonly Fact[] {
+  const machine = ({ machines }: RecordedState) => machines.find((other) => other.id === id)
   const check = (test: string) => `lab.machines.exists(m, m.id == '${id}' && ${test})`
   const wasOn = machine(before)?.power === 'on'
   return [
@@ -81,8 +81,8 @@ function machineFacts(id: string, before: Snapshot): readonly Fact[] {
   ]
 }
 
-const hasLinkFault = ({ machines }: Snapshot) => machines.some(({ links }) => links.length > 0)
-const answersAll = ({ traffic }: Snapshot) =>
+const hasLinkFault = ({ machines }: RecordedState) => machines.some(({ links }) => links.length > 0)
+const answersAll = ({ traffic }: RecordedState) =>
   traffic.length > 0 && traffic.every(({ answered, failed }) => answered > 0 && failed === 0)
 
 const trafficFacts: readonly Fact[] = [
@@ -152,7 +152,7 @@ function objectGoals(object: KubeObject, difference: Difference): readonly Goal[
   return goals.map((goal) => ({ ...goal, focus, title: name }))
 }
 
-function podsOf(object: KubeObject, { pods }: Snapshot): readonly PodSummary[] {
+function podsOf(object: KubeObject, { pods }: RecordedState): readonly PodSummary[] {
   const { namespace, uid } = object.metadata
   if (object.kind === 'Pod') return pods.filter(({ metadata }) => metadata.uid === uid)
   const selector = fieldAt(object, 'spec.selector') as Parameters<typeof selectorMatches>[0]
@@ -162,7 +162,7 @@ function podsOf(object: KubeObject, { pods }: Snapshot): readonly PodSummary[] {
   )
 }
 
-const isIn = (snapshot: Snapshot) => (pod: PodSummary) =>
+const isIn = (snapshot: RecordedState) => (pod: PodSummary) =>
   snapshot.pods.some(({ metadata }) => metadata.uid === pod.metadata.uid)
 
 function hasOnlyNewPods(object: KubeObject, { before, after }: Difference): boolean {
@@ -187,8 +187,8 @@ function statusFacts(object: KubeObject): readonly Fact[] {
     metadata: { name, namespace },
   } = object
   const get = `get(${celString(argsOf(object))})`
-  const own = (snapshot: Snapshot) => find(snapshot, idOf(object)) as Node | undefined
-  const status = (snapshot: Snapshot, field: string) => fieldAt(own(snapshot), `status.${field}`)
+  const own = (snapshot: RecordedState) => find(snapshot, idOf(object)) as Node | undefined
+  const status = (snapshot: RecordedState, field: string) => fieldAt(own(snapshot), `status.${field}`)
   const ready = `${get}.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')`
   if (kind === 'Pod') return [[`Pod ${name} is ready`, ready, (now) => isReady(own(now))]]
   if (kind === 'Job')
@@ -246,7 +246,7 @@ function podFacts(
   if (!old || !wanted || fieldAt(object, `status.${field}`) !== wanted) return []
   const args = celString(argsOf(object))
   const check = (test: string) => `workloads(${args}).all(w, w.ready == ${wanted} && ${test})`
-  const podsIn = (snapshot: Snapshot) => podsOf(object, snapshot)
+  const podsIn = (snapshot: RecordedState) => podsOf(object, snapshot)
   if (hasNewTemplate) {
     const test = `w.isRolledOut && w.template != atStart(workloads(${args})[0].template)`
     return [
@@ -258,9 +258,9 @@ function podFacts(
     ]
   }
   // A machine's fault, restart or drain hits other pods in another cluster.
-  const isUsable = (id: string | undefined) => (snapshot: Snapshot) => {
+  const isUsable = (id: string | undefined) => (snapshot: RecordedState) => {
     const node = find(snapshot, `Node/${id}`) as Node | undefined
-    const since = ({ machines }: Snapshot) => machines.find((machine) => machine.id === id)?.since
+    const since = ({ machines }: RecordedState) => machines.find((machine) => machine.id === id)?.since
     return isReady(node) && !node?.spec.unschedulable && since(snapshot) === since(before)
   }
   const isUndisturbed = podsIn(before).every(({ node }) => [before, after].every(isUsable(node)))
@@ -268,7 +268,7 @@ function podFacts(
   const replaced = podsIn(after).filter((pod) => !isIn(before)(pod)).length
   const isNew = `old('pods${namespaceFlag(namespace)}').items.all(o, o.metadata.uid != p.metadata.uid)`
   const restarts = 'pods.map(p, p.status.containerStatuses.map(c, c.restartCount).sum()).sum()'
-  const restartsIn = (snapshot: Snapshot) =>
+  const restartsIn = (snapshot: RecordedState) =>
     podsIn(snapshot).reduce((sum, pod) => sum + pod.restarts, 0)
   return [
     [

@@ -9,7 +9,7 @@ import { groupBy } from '#engine/std/group-by'
 import type { Fields } from '#engine/std/plain-object'
 import { celLiteral, celString } from './cel-text'
 import { argsOf, namespaceFlag } from './generated-names'
-import { type Difference, find, type Goal, idOf, manifestIn, type Snapshot } from './recording'
+import { type Difference, find, type Goal, idOf, manifestIn, type RecordedState } from './recording'
 
 /** The kinds of which all objects in a namespace apply together. */
 const additiveKind = /^(ResourceQuota|LimitRange|PodDisruptionBudget|HorizontalPodAutoscaler)$/
@@ -17,9 +17,9 @@ const additiveKind = /^(ResourceQuota|LimitRange|PodDisruptionBudget|HorizontalP
 const unguardedKind = /^(Namespace|NetworkPolicy|(Cluster)?Role(Binding)?)$/
 
 const nameOf = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`
-const isOwn = (snapshot: Snapshot, object: KubeObject) =>
+const isOwn = (snapshot: RecordedState, object: KubeObject) =>
   manifestIn(snapshot, object) || ('data' in object && !/^kube-/.test(object.metadata.namespace!))
-const isAutoscaled = ({ objects }: Snapshot, { metadata }: KubeObject) =>
+const isAutoscaled = ({ objects }: RecordedState, { metadata }: KubeObject) =>
   objects.some(
     (other) => (other as HorizontalPodAutoscaler).spec?.scaleTargetRef?.name === metadata.name,
   )
@@ -27,7 +27,7 @@ const isAutoscaled = ({ objects }: Snapshot, { metadata }: KubeObject) =>
 /** Empty unless the step creates, changes or deletes one of the user's objects. */
 export function guardGoals(difference: Difference): readonly Goal[] {
   const { before, after } = difference
-  const isSameIn = (snapshot: Snapshot, object: KubeObject) => {
+  const isSameIn = (snapshot: RecordedState, object: KubeObject) => {
     const other = find(snapshot, idOf(object))
     return other && changedSettings(other, object).length === 0
   }
@@ -55,7 +55,7 @@ function healthGoal(object: KubeObject, { before, after }: Difference, isEdited:
   return [{ sentence: `${nameOf(object)} is healthy`, check, unchecked: "the app's output" }]
 }
 
-function damageGoal(kept: readonly KubeObject[], after: Snapshot): Goal[] {
+function damageGoal(kept: readonly KubeObject[], after: RecordedState): Goal[] {
   // These may change or disappear by themselves, so the result would depend on the learner's pace.
   const steady = kept.filter((one) => !/^(Job|Pod)$/.test(one.kind!) && !isAutoscaled(after, one))
   const check = [...groupBy(steady, ({ metadata }) => namespaceFlag(metadata.namespace))]
@@ -82,7 +82,7 @@ function settingsGoal(object: KubeObject, { before, after }: Difference): Goal[]
   return [{ sentence, check, unchecked: 'labels, or added ports, variables, probes and resources' }]
 }
 
-function countGoal({ kind = '', metadata: { namespace } }: KubeObject, after: Snapshot): Goal[] {
+function countGoal({ kind = '', metadata: { namespace } }: KubeObject, after: RecordedState): Goal[] {
   if (!additiveKind.test(kind)) return []
   const all = after.objects.filter(
     (one) => one.kind === kind && one.metadata.namespace === namespace,
@@ -93,7 +93,7 @@ function countGoal({ kind = '', metadata: { namespace } }: KubeObject, after: Sn
 }
 
 /** Only for a lesson that cordons a Node, where closing more of them is a likely shortcut. */
-function cordonGoal({ objects }: Snapshot): Goal[] {
+function cordonGoal({ objects }: RecordedState): Goal[] {
   const count = objects.filter((one) => (one as Node).spec?.unschedulable).length
   const check = `get('nodes').items.filter(n, has(n.spec.unschedulable)).size() <= ${count}`
   return count > 0 ? [{ sentence: 'No other Node is cordoned', check, unchecked: 'taints' }] : []

@@ -1,12 +1,12 @@
 // Turns the inputs that a click sends into the commands that a user could type.
 import type { KubeObject } from '#engine/api/object'
 import type { LabCommand } from '#engine/lab/commands/commands'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import { formatCommandLine } from '#engine/std/command-line'
 import { isPlainObject } from '#engine/std/plain-object'
 import { toYaml } from '#engine/std/yaml-text'
 
-type ApiRequest = Extract<Input, { request: unknown }>['request']
+type ApiRequest = Extract<RunInput, { request: unknown }>['request']
 
 /** The commands for the clock, lessons, files and shells, which `lab` doesn't need or offer. */
 const skippedTypes = /^(speed|advance.*|settle|step|beginStep|finish.*|await.*|closeShell|write.*)$/

@@ -1,7 +1,7 @@
 // Merges the commands that the shell has reported with those behind the clicks in a run's journal.
 import type { TerminalCommand } from '#engine/lab/inspections/inspection'
 import { shellPath } from '#engine/lab/lab'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import { filesWrittenBy } from '#engine/lab/runs/run-contents'
 import { type Micros, seconds } from '#engine/sim/time'
 import { formatCommandLine } from '#engine/std/command-line'
@@ -29,7 +29,7 @@ const unrecordable = (text: string): Content => ({ type: 'unrecordable', text })
 export const quoteCommand = (text: string): string => `“${text.split('\n')[0]!.slice(0, 80)}”`
 
 export function journalEntries(
-  inputs: readonly Input[],
+  inputs: readonly RunInput[],
   typed: readonly TerminalCommand[],
 ): readonly JournalEntry[] {
   const entries: JournalEntry[] = []
@@ -46,7 +46,7 @@ export function journalEntries(
   return entries
 }
 
-function readClick(input: Input): Content | undefined {
+function readClick(input: RunInput): Content | undefined {
   if ('request' in input) {
     const { method, path, query } = input.request
     if (method === 'GET' || query?.dryRun) return undefined

@@ -10,7 +10,7 @@ import { jsonEqual } from '#engine/std/json-equal'
 import { omitUndefined } from '#engine/std/plain-object'
 
 /** What goals are proposed from. It is plain data, and small enough for `sessionStorage`. */
-export interface Snapshot {
+export interface RecordedState {
   /** The user's objects, and those of the cluster that users often change. */
   readonly objects: readonly KubeObject[]
   /** The user's objects without defaults. Undefined in a mark that an earlier version stored. */
@@ -23,8 +23,8 @@ export interface Snapshot {
 }
 
 export interface Difference {
-  readonly before: Snapshot
-  readonly after: Snapshot
+  readonly before: RecordedState
+  readonly after: RecordedState
 }
 
 export interface Goal {
@@ -55,7 +55,7 @@ export interface PodSummary {
 }
 
 /** The end of the `Start`, or of a step. */
-export interface Mark extends Snapshot {
+export interface StepBoundary extends RecordedState {
   /** The number of the journal's inputs before the mark. */
   readonly inputCount: number
   /** Tells the marked run from one that was reset, replaced or rewound. */
@@ -67,7 +67,7 @@ export const settleTimeout = '1m'
 const clusterKinds = ['Node', 'Deployment', 'DaemonSet', 'Service', 'ConfigMap']
 
 /** Lets the cluster settle, so that the effects of a step don't fall into the next, and marks it. */
-export async function markRun(lab: LabChannel): Promise<Mark> {
+export async function markRun(lab: LabChannel): Promise<StepBoundary> {
   await lab.command([{ type: 'settle', within: settleTimeout }])
   const [run, { machines, traffic = [] }, own, written, others, pods, diagnosis] =
     await Promise.all([
@@ -106,9 +106,9 @@ export async function markRun(lab: LabChannel): Promise<Mark> {
 }
 
 export const idOf = (object: KubeObject): string => `${object.kind}/${keyOf(object)}`
-export const find = ({ objects }: Snapshot, id: string) =>
+export const find = ({ objects }: RecordedState, id: string) =>
   objects.find((other) => idOf(other) === id)
-export const manifestIn = ({ manifests }: Snapshot, object: KubeObject) =>
+export const manifestIn = ({ manifests }: RecordedState, object: KubeObject) =>
   manifests?.find((other) => idOf(other) === idOf(object))
 
 const hasFixedName = ({ metadata: { name, generateName } }: KubeObject): boolean =>
@@ -130,7 +130,7 @@ const signatureOf = ({ spec, inputs }: RecordedRun, inputCount: number): string 
   `${spec.seed}/${inputs[inputCount - 1]?.at}`
 
 /** Whether a run still has the history in which the marks were made. */
-export const hasMarks = (run: RecordedRun, marks: readonly Mark[]): boolean =>
+export const hasMarks = (run: RecordedRun, marks: readonly StepBoundary[]): boolean =>
   marks.every(({ signature, inputCount }) => signature === signatureOf(run, inputCount))
 
 /** The id of the preset that gives this cluster. Undefined if there is none. */

@@ -5,7 +5,7 @@ import { fileNameLengthMax } from '../format/limits'
 import { GeneratedNames } from './generated-names'
 import { withInput } from './input-commands'
 import type { JournalEntry } from './journal-commands'
-import { type Mark, settleTimeout } from './recording'
+import { type StepBoundary, settleTimeout } from './recording'
 
 export interface DraftFile {
   readonly path: string
@@ -15,7 +15,7 @@ export interface DraftFile {
 /** A command, or a file to write. */
 export type DraftMove = string | DraftFile
 
-export interface Script {
+export interface RecordedScript {
   /** The files that the moves use, as they were before the teacher edited them in this step. */
   readonly givenFiles: readonly DraftFile[]
   readonly moves: readonly DraftMove[]
@@ -33,8 +33,8 @@ const isLessonFileName = (path: string): boolean =>
 /** Returns one script for each mark, with the commands since the previous mark. */
 export function scriptsOf(
   entries: readonly JournalEntry[],
-  marks: readonly Mark[],
-): readonly Script[] {
+  marks: readonly StepBoundary[],
+): readonly RecordedScript[] {
   const files = new Files()
   return marks.map(({ inputCount }, position) => {
     const atStart = marks[position - 1]

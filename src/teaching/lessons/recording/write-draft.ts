@@ -1,5 +1,5 @@
 // Writes a draft as an ordinary lesson file. Comments mark the places for the teacher's text.
-import type { Draft, DraftStep } from './draft'
+import type { LessonDraft, DraftStep } from './draft'
 import type { Goal } from './recording'
 import type { DraftMove } from './scripts'
 
@@ -12,7 +12,7 @@ const languages: { readonly [extension: string]: string } = {
 }
 
 /** Each step must have a goal. */
-export function writeDraft({ preset, hasCalls, start, steps }: Draft): string {
+export function writeDraft({ preset, hasCalls, start, steps }: LessonDraft): string {
   const parts = [
     '# My lesson',
     comment('Give the lesson a title above, and say here what it is about.'),

@@ -35,7 +35,7 @@ export interface ResultRun extends RunFile {
 }
 
 /** The build is the one that saved the file. Format 1 has no build, `lessonId` or `revision`. */
-export interface Result extends Partial<Build> {
+export interface LessonResult extends Partial<Build> {
   /** The name that the student typed. */
   readonly name: string
   /** The lesson's title in the student's copy. */
@@ -52,7 +52,7 @@ export interface Result extends Partial<Build> {
 }
 
 export type ParsedResult =
-  | { readonly ok: true; readonly result: Result }
+  | { readonly ok: true; readonly result: LessonResult }
   /** `writtenBy` is set if the file may be intact, but only the build that wrote it can read it. */
   | { readonly ok: false; readonly error: string; readonly writtenBy?: Build | undefined }
 
@@ -66,7 +66,7 @@ const NAME_LENGTH_MAX = 100
 /** The length at which an error that quotes the file is cut off, in characters. */
 const ERROR_LENGTH_MAX = 200
 
-export function serializeResult({ runs, ...fields }: Result): string {
+export function serializeResult({ runs, ...fields }: LessonResult): string {
   const head = JSON.stringify({ kubarium: 'result', format, ...fields }, null, 2)
   const runTexts = runs.map((run) => serializeRun(run).trimEnd())
   return `${head.slice(0, -2)},\n  "runs": [${runTexts.join(', ')}]\n}\n`

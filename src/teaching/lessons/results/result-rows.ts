@@ -9,13 +9,13 @@ import type { Lesson } from '../format/lesson'
 import { revisionOf } from '../format/revision'
 import { firstVariant } from '../format/variant-number'
 import { formatCsv } from './csv'
-import { parseResult, type Result } from './result-file'
+import { parseResult, type LessonResult } from './result-file'
 import type { Verifier } from './verifier'
 import {
   type CheckedRun,
-  type Rejection,
+  type ResultRejection,
   stepsEarnedIn,
-  type Verdict,
+  type ResultVerdict,
   verifyResult,
 } from './verify'
 import { isEarned, type VerifiedRun, type VerifiedStep } from './verify-run'
@@ -24,8 +24,8 @@ import { isEarned, type VerifiedRun, type VerifiedStep } from './verify-run'
 export interface CheckedFile {
   readonly fileName: string
   /** The file without its runs. Undefined if it couldn't be parsed. */
-  readonly claims?: Omit<Result, 'runs'>
-  readonly verdict: Verdict
+  readonly claims?: Omit<LessonResult, 'runs'>
+  readonly verdict: ResultVerdict
 }
 
 /** `skipped` is a step that the page solved for the student, to open a later one. */
@@ -39,14 +39,14 @@ export interface ResultRow {
   /** Why the result isn't verified. Undefined if it is. */
   readonly reason: string | undefined
   /** Undefined if the result isn't verified. */
-  readonly scores: Scores | undefined
+  readonly scores: ResultScores | undefined
   /** Sentences about identical runs, played and shown solutions, and other lessons and versions. */
   readonly notes: readonly string[]
   /** Empty if the result isn't verified. */
   readonly runs: readonly VerifiedRun[]
 }
 
-export interface Scores {
+export interface ResultScores {
   /** Undefined unless the lesson is an exam. A task is then done if it earned all its points. */
   readonly exam?: VerifiedExam | undefined
   /** Self-reported. Undefined unless the result of an exam records it. */
@@ -114,13 +114,13 @@ export function resultRows(lesson: Lesson, files: readonly CheckedFile[]): reado
   })
 }
 
-function statusOf(rejection: Rejection | undefined): Pick<ResultRow, 'status' | 'reason'> {
+function statusOf(rejection: ResultRejection | undefined): Pick<ResultRow, 'status' | 'reason'> {
   if (!rejection) return { status: 'verified', reason: undefined }
   const { reason, recordedBy } = rejection
   return { status: recordedBy ? "can't be verified here" : 'not verified', reason }
 }
 
-function versionNotes({ runs, rejection }: Verdict): readonly string[] {
+function versionNotes({ runs, rejection }: ResultVerdict): readonly string[] {
   if (rejection?.recordedBy) {
     const earned = [...stepsEarnedIn(runs)].map((step) => step + 1).sort((a, b) => a - b)
     return [
@@ -182,7 +182,7 @@ function scoredLesson(copy: Lesson, runs: readonly CheckedRun[]): Lesson {
 }
 
 /** Returns the best attempt at a step. Undefined if no run begins it. */
-function scoredAttempt({ runs }: Verdict, step: number): VerifiedStep | undefined {
+function scoredAttempt({ runs }: ResultVerdict, step: number): VerifiedStep | undefined {
   const tries = runs.flatMap((run) => run.steps).filter((status) => status.step === step)
   const earned = tries.filter(isEarned)
   const best = earned.find(({ hasDiffered }) => !hasDiffered) ?? earned[0]
@@ -190,14 +190,14 @@ function scoredAttempt({ runs }: Verdict, step: number): VerifiedStep | undefine
 }
 
 /** Whether a step's prediction came true. Undefined unless a run with that choice ended as intended. */
-function judgePrediction({ runs }: Verdict, step: number): boolean | undefined {
+function judgePrediction({ runs }: ResultVerdict, step: number): boolean | undefined {
   return runs.flatMap(({ steps, predictions }) => {
     const status = steps.find((other) => other.step === step && !other.hasDiffered)
     return status?.choices?.[predictions[step] ?? -1]?.holds ?? []
   })[0]
 }
 
-function scoresOf(copy: Lesson, { claims, verdict }: CheckedFile): Scores | undefined {
+function scoresOf(copy: Lesson, { claims, verdict }: CheckedFile): ResultScores | undefined {
   if (verdict.rejection || !claims) return undefined
   const lesson = scoredLesson(copy, verdict.runs)
   const statuses = lesson.steps.flatMap((_, step) => scoredAttempt(verdict, step) ?? [])

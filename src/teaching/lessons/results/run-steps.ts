@@ -1,6 +1,6 @@
 // Reads from a run's inputs which steps it begins, and whether it begins as its lesson does.
 
-import { type Input, isSpeed, type RecordedRun, stepBegunBy } from '#engine/lab/runs/run'
+import { type RunInput, isSpeed, type RecordedRun, stepBegunBy } from '#engine/lab/runs/run'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { Lesson } from '../format/lesson'
 import { checksAt } from '../play/exam'
@@ -36,7 +36,7 @@ export function validateStepOrder(lesson: Lesson, steps: readonly number[]): str
  */
 export function beginsWith({ inputs }: RecordedRun, start: RecordedRun): boolean {
   const firstStep = inputs.findIndex(stepBegunBy)
-  const actionsOf = (list: readonly Input[]) =>
+  const actionsOf = (list: readonly RunInput[]) =>
     list.filter((input) => !isSpeed(input)).map((input) => ({ ...input, pending: undefined }))
   const isSame = jsonEqual(actionsOf(inputs.slice(0, firstStep)), actionsOf(start.inputs))
   return isSame && (inputs[firstStep]?.at ?? 0) > start.time
@@ -44,7 +44,7 @@ export function beginsWith({ inputs }: RecordedRun, start: RecordedRun): boolean
 
 /** Replaces the checks in a run's inputs with those of `lesson`. The trace stays the same. */
 export function withChecksOf<T extends RecordedRun>(lesson: Lesson, run: T): T {
-  const inputs = run.inputs.map((input): Input => {
+  const inputs = run.inputs.map((input): RunInput => {
     const step = stepBegunBy(input)?.step
     if (step === undefined) return input
     return { ...input, command: { type: 'beginStep', ...checksAt(lesson, step) } }

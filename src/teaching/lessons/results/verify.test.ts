@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import type { RunFile } from '#engine/lab/runs/run-file'
 import { startEngine } from '#hosts/command/lesson-check'
 import {
@@ -31,7 +31,7 @@ async function rowOf(text: string, changes: Partial<Verifier> = {}) {
 }
 
 const reasonOf = async (...runs: RunFile[]) => (await rowOf(textOf(runs))).reason
-const isBeginStep = (input: Input) => 'command' in input && input.command.type === 'beginStep'
+const isBeginStep = (input: RunInput) => 'command' in input && input.command.type === 'beginStep'
 
 describe('a verified result', () => {
   it('has the steps of all its runs, and identical runs are marked even if continued', async () => {
@@ -131,7 +131,7 @@ describe('a result is not verified', () => {
     [[0, 1, 2], 'The run begins step 3 out of order.'],
     [[0, 3], "The run has a step 4, and the lesson doesn't."],
   ])('if it begins the steps %j', async (steps, reason) => {
-    const inputs = steps.map((step): Input => {
+    const inputs = steps.map((step): RunInput => {
       return {
         at: 1,
         command: { type: 'beginStep', step, goals: ['1'], mistakes: [], choices: [] },

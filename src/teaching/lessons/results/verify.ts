@@ -9,7 +9,7 @@ import { parseLesson } from '../format/parse-lesson'
 import { parseVariant } from '../format/parse-variant'
 import { revisionOf } from '../format/revision'
 import { recheck } from './recheck'
-import { type Result, type ResultRun, shorten } from './result-file'
+import { type LessonResult, type ResultRun, shorten } from './result-file'
 import { stepsBegunIn, stepsClaimedBy, validateStepOrder } from './run-steps'
 import { NotVerified, type Verifier } from './verifier'
 import { isEarned, type VerifiedRun, verifyRun } from './verify-run'
@@ -31,19 +31,19 @@ export interface CheckedRun extends VerifiedRun {
   readonly recheckNotes: readonly string[]
 }
 
-export interface Rejection {
+export interface ResultRejection {
   readonly reason: string
   /** Set if the student isn't at fault: the other build, which can verify the result. */
   readonly recordedBy?: Build | undefined
 }
 
-export interface Verdict {
+export interface ResultVerdict {
   /** The runs that are verified. */
   readonly runs: readonly CheckedRun[]
   /** Undefined if the result is verified. */
-  readonly rejection?: Rejection | undefined
+  readonly rejection?: ResultRejection | undefined
   /** The failures of runs that a verified result doesn't need. */
-  readonly ignored?: readonly Rejection[]
+  readonly ignored?: readonly ResultRejection[]
 }
 
 /** The longest run that is replayed, in cluster time. An hour takes about 13 s with one master. */
@@ -54,14 +54,14 @@ const runsPerStepMax = 4
 const reasonLengthMax = 500
 
 /** Rejects only if the verifier is cancelled. */
-export async function verifyResult(result: Result, verifier: Verifier): Promise<Verdict> {
-  const reject = (reason: string): Verdict => ({ runs: [], rejection: { reason } })
+export async function verifyResult(result: LessonResult, verifier: Verifier): Promise<ResultVerdict> {
+  const reject = (reason: string): ResultVerdict => ({ runs: [], rejection: { reason } })
   const runsMax = runsPerStepMax * verifier.lesson.steps.length
   if (result.runs.length === 0) return reject('The result has no run.')
   if (verifier.lesson.exam && result.runs.length > 1) return reject('The exam has several runs.')
   if (result.runs.length > runsMax) return reject(`The result has more than ${runsMax} runs.`)
   const runs: CheckedRun[] = []
-  const rejections = new Map<ResultRun, Rejection>()
+  const rejections = new Map<ResultRun, ResultRejection>()
   for (const run of result.runs) {
     const checked = await checkRun(run, result, verifier)
     if ('run' in checked) runs.push(checked)
@@ -82,9 +82,9 @@ export function stepsEarnedIn(runs: readonly VerifiedRun[]): ReadonlySet<number>
 
 async function checkRun(
   run: ResultRun,
-  { lessonId, steps, sitting }: Result,
+  { lessonId, steps, sitting }: LessonResult,
   verifier: Verifier,
-): Promise<CheckedRun | Rejection> {
+): Promise<CheckedRun | ResultRejection> {
   const build = { engine: run.engine, version: run.version }
   const revision = await revisionPlayedIn(run, lessonId, verifier.lesson)
   if (revision === 'unknown') {

@@ -2,7 +2,7 @@
 
 import type { Term } from '../terms/term'
 import { termFinder } from './asked-term'
-import { type Match, Ranker } from './ranker'
+import { type SearchMatch, Ranker } from './ranker'
 import { type Answer, keywordsIn, type SearchIndexFile } from './search-index'
 import { Vocabulary } from './vocabulary'
 
@@ -80,7 +80,7 @@ export class AnswerSearch {
   }
 }
 
-const answersOf = (matches: readonly Match[]): readonly Answer[] =>
+const answersOf = (matches: readonly SearchMatch[]): readonly Answer[] =>
   matches.flatMap(({ subject }) => ('title' in subject ? subject : []))
 
 function onePerLesson(answers: readonly Answer[]): readonly Answer[] {

@@ -1,10 +1,10 @@
 // Ranks an index's entries by the cosine of TF-IDF vectors. What the search knows is in `phrasings`, not here.
 import { stemmer } from 'stemmer'
-import type { IndexEntry, Subject } from './search-index'
+import type { IndexEntry, SearchItem } from './search-index'
 
 /** A score is this share of the likeness to all phrasings together, and the rest of that to the nearest one. */
 const ALL_PHRASINGS_SHARE = 0.7
-const FACTORS: { readonly [kind in Subject['kind']]: number } = {
+const FACTORS: { readonly [kind in SearchItem['kind']]: number } = {
   example: 1.15,
   step: 1,
   manual: 1,
@@ -16,13 +16,13 @@ const FACTORS: { readonly [kind in Subject['kind']]: number } = {
 type Vector = ReadonlyMap<string, number>
 
 interface Document {
-  readonly subject: Subject
+  readonly subject: SearchItem
   readonly all: Vector
   readonly each: readonly Vector[]
 }
 
-export interface Match {
-  readonly subject: Subject
+export interface SearchMatch {
+  readonly subject: SearchItem
   /** From 0 to about 1. */
   readonly score: number
 }
@@ -64,7 +64,7 @@ export class Ranker {
   }
 
   /** Returns the entries that share a stem with the query, the best first. */
-  rank(words: readonly string[]): readonly Match[] {
+  rank(words: readonly string[]): readonly SearchMatch[] {
     const stems = [...new Set(words.map(stemmer))]
     const whole = this.#vectorOf(stems)
     // A word that no answer has, such as an app's name, must not hide the answer to the rest.

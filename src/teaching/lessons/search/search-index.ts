@@ -11,11 +11,11 @@ export interface Answer {
 }
 
 /** What a query can match: an answer, an entry of the menu Add, or a question that has no answer. */
-export type Subject =
+export type SearchItem =
   Answer | { readonly kind: 'addition'; readonly id: string } | { readonly kind: 'unanswered' }
 
 export interface IndexEntry {
-  readonly subject: Subject
+  readonly subject: SearchItem
   /** The ways in which people ask for it, each as keywords between spaces. Sorted words compress better. */
   readonly phrasings: readonly string[]
 }
@@ -44,7 +44,7 @@ export const wordsIn = (text: string): readonly string[] =>
 export const keywordsIn = (text: string): readonly string[] =>
   wordsIn(text).filter((word) => !smallWords.has(word))
 
-export const entryOf = (subject: Subject, phrasings: readonly string[]): IndexEntry => ({
+export const entryOf = (subject: SearchItem, phrasings: readonly string[]): IndexEntry => ({
   subject,
   phrasings: phrasings.map((text) => keywordsIn(text).toSorted().join(' ')).filter(Boolean),
 })

@@ -12,7 +12,7 @@ import { budget, claim, portCheck } from '#manifest/additions/builders'
 import { append, plain } from '#manifest/additions/draft'
 import { workloadOf } from '#manifest/additions/workload'
 import { mountDisk } from '#manifest/additions/workload/disk'
-import type { Change, Manifest, TestedWorkload } from '../report'
+import type { ManifestChange, ReportManifest, TestedWorkload } from '../report'
 
 export interface Edits {
   readonly fields: readonly FieldEdit[]
@@ -33,11 +33,11 @@ export function containerAt({ containers }: PodSpec, port: number | undefined): 
 }
 
 /** Returns the manifest that a change edits. */
-export const targetOf = ({ kind }: Change, workload: TestedWorkload): Manifest =>
-  (kind === 'min replicas' ? workload.autoscaler : workload.manifest) as Manifest
+export const targetOf = ({ kind }: ManifestChange, workload: TestedWorkload): ReportManifest =>
+  (kind === 'min replicas' ? workload.autoscaler : workload.manifest) as ReportManifest
 
 /** Makes a workload's changes. Returns each changed manifest, and the objects to create beside it. */
-export function applyChanges(changes: readonly Change[], workload: TestedWorkload) {
+export function applyChanges(changes: readonly ManifestChange[], workload: TestedWorkload) {
   return [...groupBy(changes, (change) => targetOf(change, workload))].map(([manifest, own]) => {
     let after = manifest.object
     const added: KubeObject[] = []
@@ -59,7 +59,7 @@ const strategies = {
 }
 
 /** `object` is the change's target. */
-export function editsOf({ kind, value }: Change, object: KubeObject): Edits {
+export function editsOf({ kind, value }: ManifestChange, object: KubeObject): Edits {
   if (kind === 'min replicas') return set(['spec', 'minReplicas'], value)
   const { selector, template } = (object as Deployment).spec
   const pod = template.spec as PodSpec
@@ -120,7 +120,7 @@ function preStopEdits(pod: PodSpec, container: FieldEdit['path']): readonly Fiel
   return grace < graceSecondsDefault ? [sleep, { path, value: grace + preStopSeconds }] : [sleep]
 }
 
-function changeText({ kind, value }: Change): string {
+function changeText({ kind, value }: ManifestChange): string {
   return {
     replicas: `${value} replicas`,
     'min replicas': `minReplicas: ${value}`,
@@ -138,10 +138,10 @@ function changeText({ kind, value }: Change): string {
 }
 
 /** Describes changes as a sentence without its period: `Give web 2 replicas and a readiness probe`. */
-export const changesText = (changes: readonly Change[], { name }: TestedWorkload): string =>
+export const changesText = (changes: readonly ManifestChange[], { name }: TestedWorkload): string =>
   `Give ${name} ${formatList(changes.map(changeText))}`
 
 /** Leaves out the changes that two fixes share. */
-export const distinctChanges = (changes: readonly Change[]): readonly Change[] => [
+export const distinctChanges = (changes: readonly ManifestChange[]): readonly ManifestChange[] => [
   ...new Map(changes.map((one) => [`${one.workload} ${one.kind}`, one])).values(),
 ]

@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine/api/object'
 import { changesBetween } from '#engine/std/diff'
 import { jsonEqual } from '#engine/std/json-equal'
 import { childAt, isPlainObject } from '#engine/std/plain-object'
-import type { Change, TestedWorkload } from '../report'
+import type { ManifestChange, TestedWorkload } from '../report'
 import { applyChanges } from './changes'
 
 interface Line {
@@ -26,7 +26,7 @@ const yamlLines = (value: unknown) =>
   stringify(value, { version: '1.1', nullStr: '' }).trimEnd().split('\n')
 
 /** Shows only the changed fields, so that it is short, and has none of the manifest's passwords. */
-export function diffOf(changes: readonly Change[], workload: TestedWorkload): readonly Line[] {
+export function diffOf(changes: readonly ManifestChange[], workload: TestedWorkload): readonly Line[] {
   const as = (kind: Line['kind'], texts: readonly string[]) => texts.map((text) => ({ kind, text }))
   const linesOf = (one: KubeObject, other: KubeObject) => yamlLines(excerpt(one, other) ?? {})
   return applyChanges(changes, workload).flatMap(({ manifest: { object }, after, added }) => {

@@ -5,14 +5,14 @@ import { createLine, kubectl } from '#engine/import-export/remedies/obstacle'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { formatCommandLine } from '#engine/std/command-line'
 import { measureRow } from '../measure-row'
-import { type Pool, TrialError } from '../pool'
+import { type TrialPool, TrialError } from '../pool'
 import type {
-  Change,
+  ManifestChange,
   ChangeKind,
   ExperimentKind,
   Finding,
-  Measurement,
-  Outcome,
+  TrialMeasurement,
+  VisitOutcome,
   Report,
   TestedWorkload,
   WeakSpot,
@@ -41,12 +41,12 @@ const risks: { readonly [kind in ChangeKind]?: readonly ExperimentKind[] } = {
 }
 
 interface Context {
-  readonly pool: Pool
+  readonly pool: TrialPool
   readonly spec: ClusterSpec
   readonly report: Report
 }
 
-type Repetition = Measurement & { readonly survey: Survey }
+type Repetition = TrialMeasurement & { readonly survey: Survey }
 
 export async function measureFixes(
   context: Context,
@@ -100,7 +100,7 @@ const isIncidental = ({ flaw, harm }: Finding) =>
   flaw === 'guessed loss' || (flaw === 'early stop' && harm === 'closed')
 
 /** Whether the workload's worst harm is clearly smaller, and no new one is as bad. */
-function helps({ key, evidence: [worst] }: WeakSpot, after: Outcome): boolean {
+function helps({ key, evidence: [worst] }: WeakSpot, after: VisitOutcome): boolean {
   if (worst.harm === 'data' && after.unreadData.includes(worst.workload)) return false
   const otherKeys = worst.outcome.findings.map(spotKeyOf).filter((one) => one !== key)
   return after.findings
@@ -169,7 +169,7 @@ async function measureTogether(
 }
 
 /** Returns commands that apply changed manifests as the user's kubectl or Helm will, and wait. */
-function linesOf(changes: readonly Change[], workloads: readonly TestedWorkload[]): string[] {
+function linesOf(changes: readonly ManifestChange[], workloads: readonly TestedWorkload[]): string[] {
   const updates: string[] = []
   const waits = changes.some(({ kind }) => kind === 'min replicas')
     ? [`sleep ${autoscalerSeconds}`]

@@ -3,8 +3,8 @@ import type { Deployment } from '#engine/api/generated/apps-v1'
 import type { PodSpec } from '#engine/api/generated/core-v1'
 import { dataDirectoryOf, isDataStore } from '#engine/lab/calls/data-directory'
 import { shortRepository } from '#engine/lab/calls/repository-patterns'
-import type { Store } from '../databases'
-import type { Change, ChangeKind, Flaw, Report, TestedWorkload, WeakSpot } from '../report'
+import type { DataStore } from '../databases'
+import type { ManifestChange, ChangeKind, Flaw, Report, TestedWorkload, WeakSpot } from '../report'
 import { findDataOnEmptyDir } from '../trials/data/empty-dir'
 import { containerAt } from './changes'
 
@@ -55,7 +55,7 @@ export function keepsState(workload: TestedWorkload): boolean {
 }
 
 /** Says what a workload needs instead of more replicas. Undefined if more replicas are possible. */
-function insteadOfReplicas(workload: TestedWorkload, store: Store | undefined): string | undefined {
+function insteadOfReplicas(workload: TestedWorkload, store: DataStore | undefined): string | undefined {
   const { kind, services, pods } = workload
   if (store && kind === 'StatefulSet')
     return 'To stay up, it needs replication. More replicas give that only if it is configured as a cluster, as some charts and operators do.'
@@ -83,7 +83,7 @@ function stopFirst(workload: TestedWorkload): readonly ChangeKind[] {
 function changesFor(
   flaw: Flaw,
   { workload, evidence: [worst] }: WeakSpot,
-  store: Store | undefined,
+  store: DataStore | undefined,
 ): readonly (ChangeKind | false)[] {
   const { kind, pods, ports, autoscaler, hasBudget } = workload
   const pod = templateOf(workload) as PodSpec
@@ -135,14 +135,14 @@ function changesFor(
 
 type Setting = Pick<Report, 'stores' | 'workerCount'>
 
-const storeOf = ({ workload }: WeakSpot, stores: readonly Store[]) =>
+const storeOf = ({ workload }: WeakSpot, stores: readonly DataStore[]) =>
   stores.find((store) => store.workload === workload.id)
 
 /** Returns the changes that address a weak spot. */
 export function proposeChanges(
   spot: WeakSpot,
   { stores, workerCount }: Setting,
-): readonly Change[] {
+): readonly ManifestChange[] {
   const { id, pods, ports, manifest } = spot.workload
   if (!manifest || !templateOf(spot.workload)) return []
   const kinds = spot.evidence

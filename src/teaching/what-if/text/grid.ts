@@ -1,7 +1,7 @@
 // Arranges all experiments in three small tables.
 import { groupBy } from '#engine/std/group-by'
 import { compareNaturally } from '#engine/std/natural-order'
-import type { ExperimentKind, Report, Row } from '../report'
+import type { ExperimentKind, Report, ReportRow } from '../report'
 import { uncheckedIn } from './report-text'
 import { isSerious } from './spot-text'
 
@@ -36,18 +36,18 @@ export function gridLegend(report: Report): string {
   ].join(' ')
 }
 
-export interface Cell {
-  readonly row: Row
+export interface GridCell {
+  readonly row: ReportRow
   readonly state: 'waiting' | 'unknown' | 'survives' | 'common' | 'suffers' | 'fails'
   readonly text: string
   /** The numbers of the weak spots that it found. Undefined if there are none. */
   readonly numbers?: readonly number[]
 }
 
-function cellOf(row: Row, report: Report): Cell {
+function cellOf(row: ReportRow, report: Report): GridCell {
   const { weakSpots, phase } = report
   const { experiment, outcome, error } = row
-  const cell = (state: Cell['state'], text: string) => ({ row, state, text })
+  const cell = (state: GridCell['state'], text: string) => ({ row, state, text })
   if (!outcome)
     return !error && phase === 'experiments' ? cell('waiting', '…') : cell('unknown', 'no result')
   const spots = weakSpots.filter(({ evidence }) =>
@@ -71,8 +71,8 @@ function cellOf(row: Row, report: Report): Cell {
 /** A cell is undefined if its experiment isn't in the report. */
 export function gridOf(report: Report) {
   const kinds = Object.keys(places)
-  const indexOf = ({ experiment }: Row) => kinds.indexOf(experiment.kind)
-  const columnOf = ({ experiment }: Row) => places[experiment.kind][1]
+  const indexOf = ({ experiment }: ReportRow) => kinds.indexOf(experiment.kind)
+  const columnOf = ({ experiment }: ReportRow) => places[experiment.kind][1]
   const sorted = report.rows.toSorted((a, b) => indexOf(a) - indexOf(b))
   return [...groupBy(sorted, ({ experiment }) => places[experiment.kind][0])].map(([name, all]) => {
     const columns = [...new Set(all.map(columnOf))]

@@ -5,10 +5,10 @@ import { seconds } from '#engine/sim/time'
 import { changesText } from '../fixes/changes'
 import { adviceFor } from '../fixes/propose'
 import {
-  type Evidence,
+  type FindingEvidence,
   type Fix,
   labelOf,
-  type Measurement,
+  type TrialMeasurement,
   nameOf,
   type Report,
   type WeakSpot,
@@ -36,7 +36,7 @@ export function titleOf({ workload, evidence }: WeakSpot, { workloads }: Report)
   return `${labelOf(workload, workloads)} ${evidence[0].loss?.title ?? flawsText(flaws, workload)}`
 }
 
-function harmText({ flaw, harm, seconds, isLasting, loss, experiment }: Evidence): string {
+function harmText({ flaw, harm, seconds, isLasting, loss, experiment }: FindingEvidence): string {
   if (loss?.isLeftBehind) return 'its data is left behind'
   if (flaw === 'guessed loss') return 'the files there are deleted'
   if (harm === 'data') return flaw === 'lost data' ? 'its data is lost' : 'two servers at once'
@@ -50,7 +50,7 @@ function harmText({ flaw, harm, seconds, isLasting, loss, experiment }: Evidence
   return minutes > 0 ? `${state} for ${minutes} min or more` : `${state} in the end`
 }
 
-function effectText(evidence: Evidence): string {
+function effectText(evidence: FindingEvidence): string {
   const { title, placement } = evidence.experiment
   const dependsOnPlacement =
     evidence.flaw === 'shared directory' || evidence.flaw === 'stuck rollout'
@@ -100,7 +100,7 @@ export function spotText(spot: WeakSpot, report: Report) {
 }
 
 /** Says what an experiment measured, in sentences. */
-export function outcomeText({ experiment, outcome }: Measurement, sentencesMax?: number): string {
+export function outcomeText({ experiment, outcome }: TrialMeasurement, sentencesMax?: number): string {
   const { failed, slow, outageSeconds, servicesDown, lostData, unreadData } = outcome
   const down = Object.entries(servicesDown).map(
     ([key, count]) => `${splitKey(key).name} for ${lengthText(count)}`,

@@ -6,18 +6,18 @@ import { type KubeObject, keyOf } from '#engine/api/object'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { workloadOf } from '#engine/import-export/remedies/obstacle'
 import { type Behavior, behaviorAnnotation, parseBehavior } from '#engine/lab/calls/behavior'
-import type { AppTables, Table } from '#engine/lab/entrances/entrances'
+import type { AppTables, ObjectLookup } from '#engine/lab/entrances/entrances'
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { groupBy } from '#engine/std/group-by'
 import type { WorkloadId } from '../report'
 
 /** A cluster's objects at one instant. */
 export class AppObjects implements AppTables {
-  readonly services: Table<Service>
-  readonly deployments: Table<Deployment>
-  readonly ingresses: Table<Ingress>
-  readonly pods: Table<Pod>
-  readonly configMaps: Table<ConfigMap>
+  readonly services: ObjectLookup<Service>
+  readonly deployments: ObjectLookup<Deployment>
+  readonly ingresses: ObjectLookup<Ingress>
+  readonly pods: ObjectLookup<Pod>
+  readonly configMaps: ObjectLookup<ConfigMap>
   readonly #byKind: ReadonlyMap<string | undefined, readonly KubeObject[]>
 
   constructor(objects: readonly KubeObject[]) {
@@ -29,7 +29,7 @@ export class AppObjects implements AppTables {
     this.configMaps = this.table('ConfigMap')
   }
 
-  table<T extends KubeObject>(kind: string): Table<T> {
+  table<T extends KubeObject>(kind: string): ObjectLookup<T> {
     const all = (this.#byKind.get(kind) ?? []) as readonly T[]
     const byKey = new Map(all.map((object) => [keyOf(object), object]))
     return { all: () => all, get: (key) => byKey.get(key) }

@@ -3,14 +3,14 @@ import type { Deployment } from '#engine/api/generated/apps-v1'
 import type { Diagnosis } from '#engine/lab/diagnosis/diagnosis'
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { seconds } from '#engine/sim/time'
-import type { DataLoss, Store } from '../databases'
+import type { DataLoss, DataStore } from '../databases'
 import { keepsState } from '../fixes/propose'
 import {
   type Experiment,
   type Finding,
   type Flaw,
   nameOf,
-  type Outcome,
+  type VisitOutcome,
   recoverySeconds,
   type TestedWorkload,
 } from '../report'
@@ -25,7 +25,7 @@ import { periodSeconds } from './visits'
 interface Facts {
   readonly experiment: Experiment
   readonly workloads: readonly TestedWorkload[]
-  readonly stores: readonly Store[]
+  readonly stores: readonly DataStore[]
   readonly pods: PodHistory
   readonly diagnosis: Diagnosis
   readonly failures: readonly FailureGroup[]
@@ -43,7 +43,7 @@ interface Facts {
 
 export function explainOutcome(
   facts: Facts,
-): Pick<Outcome, 'findings' | 'common' | 'cause' | 'guesses'> {
+): Pick<VisitOutcome, 'findings' | 'common' | 'cause' | 'guesses'> {
   const { experiment, workloads, pods, failures, outages } = facts
   if (experiment.losesOnlyNode) return explainOnlyNodeLoss(facts)
   const findings: Finding[] = []
@@ -118,7 +118,7 @@ function lastingFinding(group: FailureGroup, { workloads, diagnosis }: Facts): F
   return { ...harm, workload: id, flaw: 'no recovery', cause }
 }
 
-export function lossFinding(loss: DataLoss, stores: readonly Store[]): Finding {
+export function lossFinding(loss: DataLoss, stores: readonly DataStore[]): Finding {
   const { workload, reason } = loss
   const { record } = stores.find((store) => store.workload === workload) ?? {}
   const cause = `A test ${record} in ${nameOf(workload)} was gone afterwards, because ${reason}.`

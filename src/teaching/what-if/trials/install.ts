@@ -7,7 +7,7 @@ import { baseName, isYamlOrJson } from '#engine/import-export/app/paths'
 import { findObstacles } from '#engine/import-export/remedies/find-obstacles'
 import { FixAll, pollMicros } from '#engine/import-export/remedies/fix-all'
 import {
-  App,
+  IndexedApp,
   type AppState,
   hasCrashed,
   type LastApply,
@@ -61,7 +61,7 @@ export async function installApp(
     const causes = [...demands.add(errors), ...describeOddSpaces(directories, errors)]
     return { refusal: ["The app can't be applied.", ...notes, ...causes, ...advice].join('\n') }
   }
-  const app = new App(await appStateOf(host, lastApply))
+  const app = new IndexedApp(await appStateOf(host, lastApply))
   const inactive = [...inactiveObstacles(app), ...emptySubchartObstacles(app)].filter(
     ({ isMinor }) => !isMinor,
   )

@@ -4,7 +4,7 @@ import { containerStatusesOf } from '#engine/api/workloads/pod-containers'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { visitTimeoutSeconds } from '#engine/lab/commands/commands'
 import { seconds } from '#engine/sim/time'
-import { experimentSecondsMax, type Outcome } from '../report'
+import { experimentSecondsMax, type VisitOutcome } from '../report'
 import type { MeasureOptions } from '../trial'
 import { AppObjects, behaviorOf } from './app-objects'
 import { readRecords } from './data/records'
@@ -27,7 +27,7 @@ const quietMin = seconds(visitTimeoutSeconds + 1)
 /** The rate of visits while nothing changes. */
 const steadyVisitsPerSecond = 0.2
 
-export async function measure(host: TrialHost, options: MeasureOptions): Promise<Outcome> {
+export async function measure(host: TrialHost, options: MeasureOptions): Promise<VisitOutcome> {
   const { experiment, workloads, stores, visit } = options
   const { cluster } = host
   const objects = new AppObjects(cluster.objects())

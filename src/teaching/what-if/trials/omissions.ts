@@ -6,7 +6,7 @@ import { keyOf } from '#engine/api/object'
 import type { Cluster } from '#engine/cluster/cluster'
 import { isReservation } from '#engine/import-export/copy/reservations'
 import { outsideHosts } from '#engine/import-export/remedies/hosts'
-import { App, listNames } from '#engine/import-export/remedies/obstacle'
+import { IndexedApp, listNames } from '#engine/import-export/remedies/obstacle'
 import { inactiveObstacles, isPassive } from '#engine/import-export/remedies/placeholders'
 import { emptySubchartObstacles } from '#engine/import-export/remedies/subcharts'
 import { formatList, pluralize } from '#engine/lab/explanations/words'
@@ -81,7 +81,7 @@ export function findOmissions(
   const manual = tested.filter(
     ({ object }) => (object as DaemonSet | undefined)?.spec.updateStrategy?.type === 'OnDelete',
   )
-  const app = new App({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
+  const app = new IndexedApp({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
   const hosts = outsideHosts(app)
   return [
     machinesOffText(cluster),

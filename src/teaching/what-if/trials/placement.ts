@@ -1,7 +1,7 @@
 // Steers a new pod to where its volume causes trouble, so that a lucky placement can't hide that.
 import type { Deployment, StatefulSet } from '#engine/api/generated/apps-v1'
 import { kubectl } from '#engine/import-export/remedies/obstacle'
-import type { Store } from '../databases'
+import type { DataStore } from '../databases'
 import type { Experiment, TestedWorkload } from '../report'
 
 /** It only lowers a node's score, so a pod that can run nowhere else still starts there. */
@@ -14,7 +14,7 @@ const taint = 'kubarium.io/what-if:PreferNoSchedule'
 export function withBadPlacement(
   experiment: Experiment,
   { id, kind, object, pods }: TestedWorkload,
-  { workers, stores }: { workers: readonly string[]; stores: readonly Store[] },
+  { workers, stores }: { workers: readonly string[]; stores: readonly DataStore[] },
 ): Experiment {
   const isMovable = object && (kind === 'Deployment' || kind === 'StatefulSet')
   if (!isMovable || experiment.kind === 'bad-image') return experiment

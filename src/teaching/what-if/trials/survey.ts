@@ -6,7 +6,7 @@ import { serviceSelects } from '#engine/api/networking/service-selector'
 import { splitKey } from '#engine/api/object'
 import { containerStatusesOf } from '#engine/api/workloads/pod-containers'
 import type { Cluster } from '#engine/cluster/cluster'
-import { App, kubectl, listNames } from '#engine/import-export/remedies/obstacle'
+import { IndexedApp, kubectl, listNames } from '#engine/import-export/remedies/obstacle'
 import { callsAnnotation } from '#engine/lab/calls/annotation'
 import { anyWorker, type TrafficResponse } from '#engine/lab/commands/commands'
 import { balancerAddresses } from '#engine/lab/entrances/addresses'
@@ -18,7 +18,7 @@ import { hopText } from '#engine/lab/traffic/hop-text'
 import { brokenHopOf, hopsOfCall } from '#engine/lab/traffic/hops'
 import { millis, minutes, seconds } from '#engine/sim/time'
 import { groupBy } from '#engine/std/group-by'
-import { nameOf, type Visit, visitsPerSecond } from '../report'
+import { nameOf, type VisitTarget, visitsPerSecond } from '../report'
 import { userPodIds } from '../shortcut'
 import type { NoReport, Survey, SurveyOptions } from '../trial'
 import { AppObjects, behaviorOf, workloadIdOf } from './app-objects'
@@ -159,9 +159,9 @@ function isAppAddress(objects: AppObjects, url: string): boolean {
 
 function chooseVisit(
   objects: AppObjects,
-  wanted: Visit | string | undefined,
+  wanted: VisitTarget | string | undefined,
   nodeHost: string,
-): Visit | NoReport {
+): VisitTarget | NoReport {
   if (typeof wanted === 'object') return wanted
   const entryPoints = entryPointsIn(objects)
   const all = findEntrances({ ...objects, entryPoints }, { nodeHost, isRanked: true })
@@ -185,14 +185,14 @@ function chooseVisit(
 
 async function explainFailure(
   host: TrialHost,
-  { from, url, otherUrls = [] }: Visit,
+  { from, url, otherUrls = [] }: VisitTarget,
   failure: TrafficResponse | undefined,
 ): Promise<string> {
   const { cluster, lab } = host
   const { traffic: [stream] = [] } = await lab.state()
   const { hops = [], mend, error } = stream?.lastFailure?.response ?? failure ?? {}
   const hop = brokenHopOf(hops)
-  const app = new App({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
+  const app = new IndexedApp({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
   const waiting = new Map(app.waitingPods().map((pod) => [workloadIdOf(pod), pod]))
   const names = new Set(new AppObjects(cluster.objects()).appPods().map(workloadIdOf).map(nameOf))
   const call = hop && hopsOfCall(hops, hops.indexOf(hop)).find((one) => one.type === 'call')

@@ -7,9 +7,9 @@ import {
 } from '#engine/lab/commands/commands'
 import { type Micros, seconds } from '#engine/sim/time'
 import { groupBy } from '#engine/std/group-by'
-import { barSeconds, type Outcome, recoverySeconds, type Visit, visitsPerSecond } from '../report'
+import { barSeconds, type VisitOutcome, recoverySeconds, type VisitTarget, visitsPerSecond } from '../report'
 
-export const startVisitors = (visit: Visit, perSecond = visitsPerSecond): LabCommand => ({
+export const startVisitors = (visit: VisitTarget, perSecond = visitsPerSecond): LabCommand => ({
   type: 'startTraffic',
   ...visit,
   perSecond,
@@ -70,11 +70,11 @@ export class VisitLog {
     return this.#cluster.sim.now - this.#changedAt >= seconds(recoverySeconds)
   }
 
-  summarize(): Pick<Outcome, 'sent' | 'failed' | 'slow' | 'outageSeconds' | 'bars'> {
+  summarize(): Pick<VisitOutcome, 'sent' | 'failed' | 'slow' | 'outageSeconds' | 'bars'> {
     const all = this.#visits.toSorted((a, b) => a.at - b.at)
     const having = (wanted: Result, visits = all) =>
       visits.filter(({ result }) => result === wanted)
-    const bars: Outcome['bars'][number][] = []
+    const bars: VisitOutcome['bars'][number][] = []
     for (const [index, own] of groupBy(all, ({ at }) => Math.floor(at / seconds(barSeconds)))) {
       const shareOf = (result: Result) => having(result, own).length / own.length
       while (bars.length <= index) bars.push({ failed: shareOf('failed'), slow: shareOf('slow') })

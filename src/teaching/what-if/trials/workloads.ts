@@ -19,7 +19,7 @@ import type { UserObject } from '#engine/lab/runs/user-objects'
 import { callsAround, type Hop } from '#engine/lab/traffic/hops'
 import type { RequestCount } from '#engine/lab/traffic/requests'
 import { groupBy } from '#engine/std/group-by'
-import { type Manifest, nameOf, type TestedWorkload, type WorkloadId } from '../report'
+import { type ReportManifest, nameOf, type TestedWorkload, type WorkloadId } from '../report'
 import { type AppObjects, workloadIdOf } from './app-objects'
 
 interface Traffic {
@@ -96,7 +96,7 @@ function targetPortsOf({ spec: { ports = [] } }: Service, { spec }: Pod): readon
 function findManifest(
   live: KubeObject | undefined,
   written: readonly UserObject[],
-): Manifest | undefined {
+): ReportManifest | undefined {
   const source = written.find((one) => one.live.metadata.uid === live?.metadata.uid)
   if (!live || !source) return undefined
   const applied = lastApplied(live)

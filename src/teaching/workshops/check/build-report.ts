@@ -1,7 +1,7 @@
 // Turns the played pages into the report, with a conclusion for each.
 import { distinctGaps } from '#engine/lab/inspections/gaps'
 import type { GapEntry } from '#engine/sim/gap-record'
-import type { Command, Unread, Workshop, WorkshopPage } from '../format/workshop'
+import type { WorkshopCommand, Unread, Workshop, WorkshopPage } from '../format/workshop'
 import { concludeFromGaps, type LedgerStep, reportOf } from './ledger'
 import { reasonOf } from './reasons'
 import {
@@ -16,7 +16,7 @@ import {
 export interface PlayedPage {
   readonly page: WorkshopPage
   readonly scripts: LedgerStep[]
-  readonly commands: (readonly [Command, LedgerStep])[]
+  readonly commands: (readonly [WorkshopCommand, LedgerStep])[]
   check?: readonly [Pick<CheckReport, 'file' | 'before' | 'after'>, LedgerStep]
   readonly gaps: GapEntry[]
   readonly saved: SavedFile[]

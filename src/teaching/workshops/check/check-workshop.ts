@@ -11,7 +11,7 @@ import { type ParsedPage, parsePage } from '../format/parse-page'
 import { workshopSpec } from '../format/read-workshop'
 import {
   type Block,
-  type Command,
+  type WorkshopCommand,
   commandsOf,
   type Workshop,
   type WorkshopPage,
@@ -24,13 +24,13 @@ import { objectLines } from './evidence'
 import { judgeCheck, judgeIntent } from './judge'
 import { Ledger, type LedgerStep } from './ledger'
 import type { WorkshopReport } from './report'
-import { type CheckHost, Student } from './student'
+import { type CheckHost, StudentBot } from './student'
 import type { TypedOutcome } from './terminal'
 import { UnservedObjects } from './unserved'
 
 const endlessScript = `It didn't end within ${lineMinutesMax} minutes of the cluster's time, so the check went on. It may wait for something that doesn't come.`
 
-const onlyReads = ({ text }: Command): boolean => /^(kubectl|k) (get|describe|logs) /.test(text)
+const onlyReads = ({ text }: WorkshopCommand): boolean => /^(kubectl|k) (get|describe|logs) /.test(text)
 
 /** Whether a checked step means a manifest to be applied, although none of its commands does so. */
 function isSolution({ file, text, isInDetails }: Block, blocks: readonly Block[]): boolean {
@@ -72,7 +72,7 @@ export async function checkWorkshop(
 }
 
 class Check {
-  readonly student: Student
+  readonly student: StudentBot
   readonly #workshop: Workshop
   readonly #onProgress: CheckOptions['onProgress']
   readonly #ledger = new Ledger()
@@ -87,7 +87,7 @@ class Check {
   constructor(workshop: Workshop, options: CheckOptions) {
     this.#workshop = workshop
     this.#onProgress = options.onProgress
-    this.student = new Student(options, workshopSpec(workshop), async () => {
+    this.student = new StudentBot(options, workshopSpec(workshop), async () => {
       await this.#collectGaps()
       this.#ledger.forgetActions()
     })
@@ -270,7 +270,7 @@ class Check {
   }
 
   /** Returns the page's text between a command and the next block that has commands, without commands. */
-  #textAfter({ text, line }: Command, { blocks }: ParsedPage): string {
+  #textAfter({ text, line }: WorkshopCommand, { blocks }: ParsedPage): string {
     const start = line + text.split('\n').length - 1
     const next = [...blocks.values()].find((one) => one.line > start && one.parts.length > 0)
     const lines = readTextOrNone(this.#workshop, this.#played.page.path).split('\n')
@@ -282,7 +282,7 @@ class Check {
   }
 
   /** Saves a block whose name the text gives, or that is a solution. Returns the command that applies a solution. */
-  async #save({ file, text, line }: Block, isApplied: boolean): Promise<readonly Command[]> {
+  async #save({ file, text, line }: Block, isApplied: boolean): Promise<readonly WorkshopCommand[]> {
     // The student saves and applies such a block, so it explains a later lack of its objects.
     if (file?.origin === 'template' || (file?.origin === 'made-up' && !isApplied)) {
       const finding = { verdict: 'needs-input', gaps: [], conclusion: 'look-at-it' } as const

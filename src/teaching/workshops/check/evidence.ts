@@ -1,7 +1,7 @@
 // Finds the earlier step that would have made the file, object or variable that a failed step lacks.
 import { fullKind, kindsIn, objectName } from '../format/manifests'
 import { withoutDocument } from '../format/shell-text'
-import type { Finding } from './judge'
+import type { WorkshopFinding } from './judge'
 
 /** A command, a script or a manifest that the check has come past. */
 export interface EarlierStep {
@@ -9,12 +9,12 @@ export interface EarlierStep {
   readonly place: string
   /** Its text, with the `objectLines` of the manifests that it applies. */
   readonly text: string
-  readonly finding: Finding
+  readonly finding: WorkshopFinding
   /** What it lacked itself, and so can't have been meant to make. */
   readonly lacks?: string
 }
 
-export interface Cause {
+export interface LikelyCause {
   readonly step: EarlierStep
   readonly lacks: string
 }
@@ -52,7 +52,7 @@ export function findCause(
   text: string,
   errorOutput: string,
   earlier: readonly EarlierStep[],
-): Cause | undefined {
+): LikelyCause | undefined {
   const missing = errorOutput
     .split('\n')
     .flatMap((line) => missingForms.map((form) => form.exec(line)?.groups))
@@ -109,7 +109,7 @@ export const objectLines = (text: string): readonly string[] =>
   })
 
 /** Returns the step in which the student edits a file that `text` uses. Undefined if there is none. */
-function findEdit(text: string, earlier: readonly EarlierStep[]): Cause | undefined {
+function findEdit(text: string, earlier: readonly EarlierStep[]): LikelyCause | undefined {
   const words = text.split(/[\s=]+/)
   for (const step of earlier.toReversed()) {
     const [, file = ''] = editedFile.exec(step.text) ?? []

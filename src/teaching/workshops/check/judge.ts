@@ -3,14 +3,14 @@ import type { GapEntry } from '#engine/sim/gap-record'
 import type { Gap } from '#engine/std/gap'
 import { unquotedText } from '../format/shell-text'
 import { excerptOf, plainOutput } from '../play/lines'
-import type { CheckResult } from '../play/scripts'
+import type { ScriptResult } from '../play/scripts'
 import type { Conclusion, Judgment } from './report'
 import type { TypedOutcome } from './terminal'
 
 /** A gap that was foreseen, and so not recorded, has no place. */
 export type ReachedGap = Gap & Partial<Pick<GapEntry, 'pod' | 'image'>>
 
-export interface Finding extends Judgment {
+export interface WorkshopFinding extends Judgment {
   readonly gaps: readonly ReachedGap[]
   readonly conclusion: Conclusion
   /** The end of its output, if it exited with an error. */
@@ -33,7 +33,7 @@ const otherInstaller = /^(brew|choco|scoop|snap|winget)$/
 export const isObstacle = ({ handling, name, isDisplayOnly }: Gap): boolean =>
   handling === 'refused' && !isDisplayOnly && !otherInstaller.test(name)
 
-export function judge(outcome: TypedOutcome, { command, skippedUrls }: JudgeOptions): Finding {
+export function judge(outcome: TypedOutcome, { command, skippedUrls }: JudgeOptions): WorkshopFinding {
   const { code, output, gaps, action, opensEditor, question } = outcome
   const answer = code === 1 && command ? describeAnswer(command, plainOutput(output)) : undefined
   const hasFailed = code !== undefined && code !== 0 && !answer
@@ -126,9 +126,9 @@ interface CheckContext {
 
 /** Judges a step's check by its result after the step's commands. */
 export function judgeCheck(
-  result: CheckResult,
+  result: ScriptResult,
   { hasSolution, unsolved, standIns }: CheckContext,
-): Finding {
+): WorkshopFinding {
   const { verdict, detail, outcome } = result
   const { gaps = [], code = 0, output = '', action } = outcome ?? {}
   const conclusion = gaps.length > 0 ? 'works-with-differences' : 'works'
@@ -161,7 +161,7 @@ const quotedWordsMin = 4
 const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
 
 /** A failure is intended if the following text quotes its error, apart from the command's own words. */
-export function judgeIntent(finding: Finding, command: string, followingText: string): Finding {
+export function judgeIntent(finding: WorkshopFinding, command: string, followingText: string): WorkshopFinding {
   if (finding.verdict !== 'failed') return finding
   const supplied = new Set(wordsOf(command))
   const ownWordsOf = (text: string) => wordsOf(text).filter((word) => !supplied.has(word))

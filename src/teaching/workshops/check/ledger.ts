@@ -2,8 +2,8 @@
 import { distinctGaps } from '#engine/lab/inspections/gaps'
 import type { GapEntry } from '#engine/sim/gap-record'
 import { type EarlierStep, findCause } from './evidence'
-import { type Finding, isObstacle, type ReachedGap } from './judge'
-import { type Conclusion, type Judgment, type StepReport, worstConclusion } from './report'
+import { type WorkshopFinding, isObstacle, type ReachedGap } from './judge'
+import { type Conclusion, type Judgment, type CheckedStep, worstConclusion } from './report'
 
 export interface LedgerStep extends EarlierStep {
   readonly mayFollowFrom?: string
@@ -75,7 +75,7 @@ export class Ledger {
   }
 }
 
-function follow(finding: Finding, cause: Finding): Finding {
+function follow(finding: WorkshopFinding, cause: WorkshopFinding): WorkshopFinding {
   const isRefused = cause.verdict === 'not-simulated' && cause.gaps.some(isObstacle)
   if (isRefused || cause.conclusion === 'cannot-be-finished')
     return { ...finding, conclusion: 'cannot-be-finished' }
@@ -88,7 +88,7 @@ export function concludeFromGaps(gaps: readonly ReachedGap[]): Conclusion {
   return gaps.length > 0 ? 'works-with-differences' : 'works'
 }
 
-export function reportOf(step: LedgerStep, page: number): Judgment & StepReport {
+export function reportOf(step: LedgerStep, page: number): Judgment & CheckedStep {
   const { finding, laterGaps, mayFollowFrom, lacks } = step
   // A command in the background is refused after its line has ended.
   const refusal =

@@ -1,9 +1,9 @@
 // Says where a teacher should look first on a page that doesn't simply work, and why.
-import type { CheckReport, CommandReport, Conclusion, PageReport, ScriptReport } from './report'
+import type { CheckReport, CommandReport, Conclusion, PageReport, CheckedScript } from './report'
 
 interface PageSteps
   extends Pick<PageReport, 'file' | 'conclusion' | 'unread' | 'stuck' | 'unserved'> {
-  readonly scripts: readonly ScriptReport[]
+  readonly scripts: readonly CheckedScript[]
   readonly commands: readonly CommandReport[]
   readonly checks: readonly CheckReport[]
 }
@@ -14,7 +14,7 @@ function predicateOf({
   gaps,
   mayFollowFrom,
   lacks,
-}: CommandReport | ScriptReport): string {
+}: CommandReport | CheckedScript): string {
   if (mayFollowFrom && lacks) return `lacks ${lacks}, which ${mayFollowFrom} would have made`
   const [refused] = gaps.filter(({ handling }) => handling === 'refused')
   switch (verdict) {

@@ -3,7 +3,7 @@ import { describeGap } from '#engine/lab/inspections/gaps'
 import {
   type Conclusion,
   type PageReport,
-  type StepReport,
+  type CheckedStep,
   verdicts,
   type WorkshopReport,
 } from './report'
@@ -94,7 +94,7 @@ function formatPage(
     : []
 }
 
-type Step = StepReport & { readonly detail?: string | undefined }
+type Step = CheckedStep & { readonly detail?: string | undefined }
 
 function formatStep(
   head: string,

@@ -1,7 +1,7 @@
 // The report of `kubarium workshop check`, which is also its JSON.
 import type { Gap } from '#engine/std/gap'
 import type { Unread } from '../format/workshop'
-import type { CheckResult } from '../play/scripts'
+import type { ScriptResult } from '../play/scripts'
 
 export const verdicts = [
   'ok',
@@ -29,7 +29,7 @@ export interface Judgment {
 }
 
 /** What a command, a script and a step's check have in common. */
-export interface StepReport {
+export interface CheckedStep {
   /** Its page's index in `pages`. The `setup` of `kubarium.yaml` counts for the first page. */
   readonly page: number
   /** What it reached that isn't simulated, also later in the pods that it created. */
@@ -45,21 +45,21 @@ export interface StepReport {
   readonly conclusion: Conclusion
 }
 
-export interface CommandReport extends Judgment, StepReport {
+export interface CommandReport extends Judgment, CheckedStep {
   readonly file: string
   readonly line: number
   readonly command: string
 }
 
-export interface ScriptReport extends Judgment, StepReport {
+export interface CheckedScript extends Judgment, CheckedStep {
   readonly file: string
 }
 
-export interface CheckReport extends StepReport {
+export interface CheckReport extends CheckedStep {
   readonly step: number
   readonly file: string
-  readonly before: CheckResult['verdict']
-  readonly after: CheckResult['verdict']
+  readonly before: ScriptResult['verdict']
+  readonly after: ScriptResult['verdict']
   readonly detail?: string | undefined
 }
 
@@ -105,7 +105,7 @@ export interface WorkshopReport {
   readonly pages: readonly PageReport[]
   readonly commands: readonly CommandReport[]
   /** The setup, background and foreground scripts. */
-  readonly scripts: readonly ScriptReport[]
+  readonly scripts: readonly CheckedScript[]
   readonly checks: readonly CheckReport[]
   readonly standIns: readonly string[]
   readonly warnings: readonly string[]

@@ -6,7 +6,7 @@ import { findPlaceholders } from '../format/placeholders'
 import { workshopSpec } from '../format/read-workshop'
 import { install } from '../play/install'
 import type { Judgment } from './report'
-import { type CheckHost, Student } from './student'
+import { type CheckHost, StudentBot } from './student'
 
 const host: CheckHost = {
   startCluster(spec, download) {
@@ -16,8 +16,8 @@ const host: CheckHost = {
   download: (url) => expect.unreachable(url),
 }
 
-function newStudent(preset: string): Student {
-  const student = new Student(host, workshopSpec({ preset }))
+function newStudent(preset: string): StudentBot {
+  const student = new StudentBot(host, workshopSpec({ preset }))
   onTestFinished(() => student.close())
   return student
 }
@@ -25,7 +25,7 @@ function newStudent(preset: string): Student {
 /** A command alone must succeed and end. */
 type Row = string | readonly [command: string, verdict: Judgment['verdict'], detail: string]
 
-async function play(student: Student, rows: readonly Row[]): Promise<void> {
+async function play(student: StudentBot, rows: readonly Row[]): Promise<void> {
   for (const row of rows) {
     const [text, verdict = 'ok', detail] = typeof row === 'string' ? [row] : row
     const found = await student.run({ text, line: 7, placeholders: findPlaceholders(text) })

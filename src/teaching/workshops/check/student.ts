@@ -7,13 +7,13 @@ import { firstWord, startsCommand } from '../format/commands'
 import { clusterTools } from '../format/first-words'
 import { callsIn, keepsRunning, opensShell } from '../format/needs'
 import { unquotedText } from '../format/shell-text'
-import type { Command } from '../format/workshop'
+import type { WorkshopCommand } from '../format/workshop'
 import { carryOver } from '../play/carry-over'
 import { foreseeGaps } from '../play/foresee'
 import { plainOutput, readGaps } from '../play/lines'
 import { variablesIn } from './evidence'
-import { type Finding, failedStage, isObstacle, judge } from './judge'
-import { type CheckedCluster, Terminal, type TypedOutcome } from './terminal'
+import { type WorkshopFinding, failedStage, isObstacle, judge } from './judge'
+import { type CheckedCluster, StudentTerminal, type TypedOutcome } from './terminal'
 
 type Download = (url: string, signal: AbortSignal) => Promise<DownloadResult>
 
@@ -38,13 +38,13 @@ const nestedShellsMax = 4
 const startLimit = seconds(3)
 
 /** Types a workshop's commands as a student would, with further terminals for those that keep running. */
-export class Student {
+export class StudentBot {
   readonly #host: CheckHost
   readonly #beforeReplacement: () => Promise<void>
   #cluster: CheckedCluster
   /** Undefined until the next command needs it. */
-  #terminal: Terminal | undefined
-  #busyTerminals: Terminal[] = []
+  #terminal: StudentTerminal | undefined
+  #busyTerminals: StudentTerminal[] = []
   /** The URLs that the host didn't download. */
   readonly #skippedUrls = new Set<string>()
   /** The gap record's `reachedCount` at the last `takeGaps`. */
@@ -54,7 +54,7 @@ export class Student {
   /** The command that was typed last outside any pod or node. */
   #opener = ''
   /** The finding for the commands of a shell that couldn't be opened. */
-  #skippedShell: Finding | undefined
+  #skippedShell: WorkshopFinding | undefined
 
   /** `beforeReplacement` is called before a command such as `kind create cluster` replaces the cluster. */
   constructor(
@@ -100,7 +100,7 @@ export class Student {
     this.#skippedShell = undefined
   }
 
-  async run(command: Command): Promise<Finding> {
+  async run(command: WorkshopCommand): Promise<WorkshopFinding> {
     const { text, line, interrupts } = command
     if (interrupts) await this.stopCommands()
     const tool = callsIn(text).find(([name = '']) => clusterTools.has(name))?.[0]
@@ -130,7 +130,7 @@ export class Student {
     return code === 0 && gaps.length === 0
   }
 
-  async #attempt(command: Command): Promise<Finding> {
+  async #attempt(command: WorkshopCommand): Promise<WorkshopFinding> {
     const { text, placeholders } = command
     if (placeholders.length > 0)
       return this.#skip(command, `The student fills in ${placeholders.join(', ')}.`)
@@ -156,7 +156,7 @@ export class Student {
   }
 
   /** Also asks the shell about the stages of a pipe, and about the variables of a failed command. */
-  async #judgeCommand(outcome: TypedOutcome, text: string): Promise<Finding> {
+  async #judgeCommand(outcome: TypedOutcome, text: string): Promise<WorkshopFinding> {
     const hasPipe = outcome.code === 0 && /[^|]\|[^|]/.test(unquotedText(text))
     const codes = hasPipe && !this.#terminal?.isRemote ? await this.#ask(pipeStatus) : []
     const finding = this.judge(
@@ -180,7 +180,7 @@ export class Student {
   }
 
   /** Judges a command that the student must complete, by what the programs' tables say about it. */
-  async #skip(command: Command, detail: string): Promise<Finding> {
+  async #skip(command: WorkshopCommand, detail: string): Promise<WorkshopFinding> {
     const foreseen = this.#terminal?.isRemote ? undefined : await foreseeGaps(this.lab, [command])
     const gaps = foreseen?.get(command) ?? []
     const obstacle = gaps.find(isObstacle)
@@ -190,7 +190,7 @@ export class Student {
 
   /** Types a line. If it keeps running, it keeps a terminal until `stopCommands`. */
   async type(line: string, limit = limitFor(line)): Promise<TypedOutcome> {
-    if (!this.#terminal || this.#terminal.hasEnded) this.#terminal = new Terminal(this.#cluster)
+    if (!this.#terminal || this.#terminal.hasEnded) this.#terminal = new StudentTerminal(this.#cluster)
     const main = this.#terminal
     const isEndless = keepsRunning(line)
     const isBeside = isEndless && !main.isRemote
@@ -201,7 +201,7 @@ export class Student {
         startLimit,
       )
     const wasRemote = main.isRemote
-    const terminal = isBeside ? new Terminal(this.#cluster) : main
+    const terminal = isBeside ? new StudentTerminal(this.#cluster) : main
     const outcome = await terminal.type(line, isEndless ? startLimit : limit)
     const isFree = outcome.code !== undefined || (wasRemote && !isEndless && (await main.press()))
     if (isBeside || !isFree) this.#busyTerminals.push(terminal)
@@ -210,7 +210,7 @@ export class Student {
   }
 
   /** `command` is undefined for a script. */
-  judge(outcome: TypedOutcome, command?: string): Finding {
+  judge(outcome: TypedOutcome, command?: string): WorkshopFinding {
     return judge(outcome, { command, skippedUrls: this.#skippedUrls })
   }
 

@@ -32,7 +32,7 @@ const asksForEnter = /(try pressing enter\.|\[Y\/n\])$/
 const questionLine = /^.*(password.*:|\[y\/n\]:?|[:?] ) ?$/i
 
 /** A terminal like the page's, so that commands can also be typed into the shell of a pod or a node. */
-export class Terminal {
+export class StudentTerminal {
   readonly #lab: LabChannel
   readonly #connection: Connection
   #output = ''

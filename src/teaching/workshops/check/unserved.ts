@@ -9,7 +9,7 @@ import { send } from '../../lessons/play/send'
 import { callsIn } from '../format/needs'
 import type { EarlierStep } from './evidence'
 import type { UnservedObject } from './report'
-import type { Student } from './student'
+import type { StudentBot } from './student'
 
 type Step = Pick<EarlierStep, 'text' | 'finding'>
 
@@ -37,12 +37,12 @@ interface Snapshot {
 
 /** A deletion resolves nothing, because a page may clean up after a site that never loaded. */
 export class UnservedObjects {
-  readonly #student: Student
+  readonly #student: StudentBot
   readonly #candidates: Candidate[] = []
   /** The candidates that exist now, by the id of their entry. */
   #existing: ReadonlyMap<string, Candidate> = new Map()
 
-  constructor(student: Student) {
+  constructor(student: StudentBot) {
     this.#student = student
   }
 

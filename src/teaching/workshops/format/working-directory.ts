@@ -4,7 +4,7 @@ import { sum } from '#engine/import-export/app/limits'
 import { baseName, isBelow, parentOf } from '#engine/import-export/app/paths'
 import { joinPath } from '#engine/std/go-path'
 import { isMarkdown, isPicture } from './files'
-import type { Command, Workshop } from './workshop'
+import type { WorkshopCommand, Workshop } from './workshop'
 
 export interface WorkingDirectory {
   readonly directory: string
@@ -15,7 +15,7 @@ export interface WorkingDirectory {
 interface PageFacts {
   readonly path: string
   readonly linked: readonly string[]
-  readonly commands: readonly Command[]
+  readonly commands: readonly WorkshopCommand[]
 }
 
 /** A word with a slash or an ending, or the argument of `cd`, `-f` or `-k`. */

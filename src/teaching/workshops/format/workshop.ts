@@ -43,7 +43,7 @@ export interface Asset {
   readonly isOnWorker: boolean
 }
 
-export interface Command {
+export interface WorkshopCommand {
   /** Has no prompt. */
   readonly text: string
   readonly line: number
@@ -60,7 +60,7 @@ export interface Block {
   readonly text: string
   readonly line: number
   /** Its commands, and the comments and sample output between them. Empty if it has no command. */
-  readonly parts: readonly (Command | string)[]
+  readonly parts: readonly (WorkshopCommand | string)[]
   /** Whether it has Killercoda's `{{exec}}`, with which one click runs all of it. */
   readonly isAnnotated: boolean
   readonly isInDetails: boolean
@@ -87,7 +87,7 @@ export interface Unread {
   readonly text: string
 }
 
-export const commandsOf = (blocks: readonly Pick<Block, 'parts'>[]): readonly Command[] =>
+export const commandsOf = (blocks: readonly Pick<Block, 'parts'>[]): readonly WorkshopCommand[] =>
   blocks.flatMap(({ parts }) => parts.filter((part) => typeof part !== 'string'))
 
 /** The URL of a link that asks for a port, as Killercoda's `{{TRAFFIC_SELECTOR}}` does. */

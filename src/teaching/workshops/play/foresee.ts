@@ -2,13 +2,13 @@ import type { LabChannel } from '#engine/lab/lab'
 import type { Gap } from '#engine/std/gap'
 import { clusterTools } from '../format/first-words'
 import { callsIn, opensShell } from '../format/needs'
-import type { Command } from '../format/workshop'
+import type { WorkshopCommand } from '../format/workshop'
 
 /** Returns why each of a page's commands won't work on the user's computer, where that is known. */
 export async function foreseeRefusals(
   lab: LabChannel,
-  commands: readonly Command[],
-): Promise<ReadonlyMap<Command, string>> {
+  commands: readonly WorkshopCommand[],
+): Promise<ReadonlyMap<WorkshopCommand, string>> {
   const refusals = [...(await foreseeGaps(lab, commands))].flatMap(([command, gaps]) => {
     const gap = gaps.find(({ handling }) => handling === 'refused')
     return gap ? [[command, gap.notice] as const] : []
@@ -22,8 +22,8 @@ export async function foreseeRefusals(
  */
 export async function foreseeGaps(
   lab: LabChannel,
-  commands: readonly Command[],
-): Promise<ReadonlyMap<Command, readonly Gap[]>> {
+  commands: readonly WorkshopCommand[],
+): Promise<ReadonlyMap<WorkshopCommand, readonly Gap[]>> {
   const all = commands.map(({ text }) => text).join('\n')
   const defined = [
     ...all.matchAll(/\b(?:alias|function) ([\w-]+)|^([\w-]+) ?\(\)|\bapt(?:-get)? (.*)/gm),
@@ -41,7 +41,7 @@ export async function foreseeGaps(
   })
   const found = await lab.inspect({ kind: 'support', calls: calls.map(({ words }) => words) })
   const gaps = found?.kind === 'support' ? found.gaps : []
-  const byCommand = new Map<Command, readonly Gap[]>()
+  const byCommand = new Map<WorkshopCommand, readonly Gap[]>()
   for (const [index, { command }] of calls.entries()) {
     const gap = gaps[index]
     if (gap) byCommand.set(command, [...(byCommand.get(command) ?? []), gap])

@@ -8,7 +8,7 @@ import type { Workshop } from '../format/workshop'
 import { shellWord } from './install'
 import { excerptOf, lineMinutesMax, runLine, type StartedLine, startLine } from './lines'
 
-export interface CheckResult {
+export interface ScriptResult {
   readonly verdict: 'passed' | 'failed' | 'not-simulated'
   /** The end of the script's output, or what isn't simulated. */
   readonly detail: string
@@ -42,7 +42,7 @@ export async function verify(
   lab: LabChannel,
   workshop: Workshop,
   path: string,
-): Promise<CheckResult> {
+): Promise<ScriptResult> {
   const outcome = await runLine(lab, scriptLine(workshop, path))
   const { code, gaps, output } = outcome
   const gap = gaps.find((one) => spoilsCheck(one, code === 0))

@@ -2,7 +2,7 @@
 import type { ResourceQuota } from '#engine/api/generated/core-v1'
 import type { Role, RoleBinding } from '#engine/api/generated/rbac-v1'
 import { isInRange, parseRange } from '#engine/api/networking/address-range'
-import type { AccessAttributes, User } from '#engine/api/rbac/access'
+import type { AccessAttributes, UserInfo } from '#engine/api/rbac/access'
 import type { NearMiss } from '#engine/api/rbac/explain'
 import { ruleAllows } from '#engine/api/rbac/rules'
 import type { Refusal } from '#engine/client/causes'
@@ -11,7 +11,7 @@ import { podNetworksOf, serviceNetworksOf } from '#engine/lab/spec/spec'
 import type { ChecksOf, Evidence } from './evidence'
 import { idOf, type Named } from './witness'
 
-type Denied = { readonly user: User; readonly access: AccessAttributes }
+type Denied = { readonly user: UserInfo; readonly access: AccessAttributes }
 
 const bindingsIn = (e: Evidence) =>
   ['RoleBinding', 'ClusterRoleBinding'].flatMap((kind) => e.list<RoleBinding>(kind))

@@ -9,18 +9,18 @@ import type { HelmRevision } from '#engine/lab/inspections/helm-release'
 import { jsonEqual } from '#engine/std/json-equal'
 import { type ChecksOf, type Evidence, hasEnded, isAlive, isUsers, objectIn } from './evidence'
 import { isReversed } from './reversal-checks'
-import type { Named, Version } from './witness'
+import type { Named, ObjectVersion } from './witness'
 
-const isDeletion = ({ after, step }: Version) => !after || /^(delete|evict)$/.test(step?.verb ?? '')
+const isDeletion = ({ after, step }: ObjectVersion) => !after || /^(delete|evict)$/.test(step?.verb ?? '')
 
 export const specOf = (object: KubeObject | undefined): Record<string, unknown> =>
   (object as { spec?: Record<string, unknown> } | undefined)?.spec ?? {}
 
-const changes = (field: string) => (version: Version) =>
+const changes = (field: string) => (version: ObjectVersion) =>
   !jsonEqual(specOf(version.before)[field], specOf(version.after)[field])
 
 /** What a write must have done, for each verb of an input. */
-const writeTests: Record<string, (version: Version) => boolean> = {
+const writeTests: Record<string, (version: ObjectVersion) => boolean> = {
   created: ({ before }) => !before,
   scheduled: ({ before }) => !before,
   deleted: isDeletion,
@@ -43,7 +43,7 @@ function marksOf(object: KubeObject | undefined, noun: 'taint' | 'label'): reado
 }
 
 /** Whether a field, such as `spec.ports`, differs in its first two parts. */
-export function differs({ before, after }: Version, field: string): boolean {
+export function differs({ before, after }: ObjectVersion, field: string): boolean {
   const [first = '', second = ''] = field.split(/[.[]/)
   const [was, is] = [before, after].map(
     (one) => (one as unknown as Record<string, object>)?.[first],

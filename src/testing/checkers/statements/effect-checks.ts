@@ -4,7 +4,7 @@ import { controllerOf } from '#engine/api/object'
 import type { Effect, EffectType } from '#engine/lab/explanations/effect'
 import { evidenceOf, reasonsByEvidence } from '../effect-rules'
 import { type Evidence, hasEnded, isAlive, objectIn } from './evidence'
-import type { Version } from './witness'
+import type { ObjectVersion } from './witness'
 
 const restartsOf = (pod: Pod | undefined) =>
   [...(pod?.status.containerStatuses ?? []), ...(pod?.status.initContainerStatuses ?? [])].reduce(
@@ -12,7 +12,7 @@ const restartsOf = (pod: Pod | undefined) =>
     0,
   )
 
-function fitsEnd({ before, after }: Version<Pod>, { reason }: Effect): boolean {
+function fitsEnd({ before, after }: ObjectVersion<Pod>, { reason }: Effect): boolean {
   if (!isAlive(before) || isAlive(after)) return false
   const pod = after ?? before
   if (reason === 'succeeded' || reason === 'failed') return hasEnded(pod)
@@ -22,7 +22,7 @@ function fitsEnd({ before, after }: Version<Pod>, { reason }: Effect): boolean {
 }
 
 /** How often a write shows each type of effect. */
-const occurrences: Record<EffectType, (write: Version<Pod>, effect: Effect) => number | boolean> = {
+const occurrences: Record<EffectType, (write: ObjectVersion<Pod>, effect: Effect) => number | boolean> = {
   added: ({ before }) => !before,
   ended: fitsEnd,
   restarted: ({ before, after }) => (after ? restartsOf(after) - restartsOf(before) : 0),

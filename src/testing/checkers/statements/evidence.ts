@@ -11,7 +11,7 @@ import { kernelNetwork } from '#engine/node/network/kernel'
 import type { CauseStep } from '#engine/sim/causes'
 import type { Machine } from '#engine/sim/machine'
 import type { Micros } from '#engine/sim/time'
-import { idOf, type Named, nameOf, type SeenRequest, type Version, type Witness } from './witness'
+import { idOf, type Named, nameOf, type SeenRequest, type ObjectVersion, type Witness } from './witness'
 
 /** One check for each kind of a table. A kind without one is a type error. */
 export type ChecksOf<Kinds> = {
@@ -29,7 +29,7 @@ export const isAlive = (pod: Pod | undefined): pod is Pod =>
 
 export const isUsers = ({ metadata }: KubeObject): boolean => !isSystemNamespace(metadata.namespace)
 
-export const objectIn = <T extends KubeObject>({ before, after }: Version<T>): T =>
+export const objectIn = <T extends KubeObject>({ before, after }: ObjectVersion<T>): T =>
   (after ?? before)!
 
 export const uidsOf = (objects: readonly KubeObject[]): ReadonlySet<string | undefined> =>
@@ -64,9 +64,9 @@ export class Evidence {
     return new Evidence(this.witness, this.from, time)
   }
 
-  #history<T extends KubeObject>(name: Named): readonly Version<T>[] {
+  #history<T extends KubeObject>(name: Named): readonly ObjectVersion<T>[] {
     const all = this.witness.versions.get(name.kind)?.get(idOf(name)) ?? []
-    return all as Version<T>[]
+    return all as ObjectVersion<T>[]
   }
 
   get<T extends KubeObject>(name: Named): T | undefined {
@@ -88,16 +88,16 @@ export class Evidence {
 
   #isWithin = ({ time }: { readonly time: Micros }) => this.from <= time && time <= this.at
 
-  writesTo<T extends KubeObject>(name: Named): readonly Version<T>[] {
+  writesTo<T extends KubeObject>(name: Named): readonly ObjectVersion<T>[] {
     return this.#history<T>(name).filter(this.#isWithin)
   }
 
-  writesOf<T extends KubeObject>(kind: string): readonly Version<T>[] {
-    const all = [...(this.witness.versions.get(kind)?.values() ?? [])].flat() as Version<T>[]
+  writesOf<T extends KubeObject>(kind: string): readonly ObjectVersion<T>[] {
+    const all = [...(this.witness.versions.get(kind)?.values() ?? [])].flat() as ObjectVersion<T>[]
     return all.filter(this.#isWithin).sort((a, b) => a.time - b.time)
   }
 
-  userWritesTo<T extends KubeObject>(name: Named): readonly Version<T>[] {
+  userWritesTo<T extends KubeObject>(name: Named): readonly ObjectVersion<T>[] {
     return this.writesTo<T>(name).filter(({ step }) => step?.actor === 'user')
   }
 
@@ -134,19 +134,19 @@ export class Evidence {
     return this.podsOf(workload).filter((pod) => isReady(pod) && this.runs(pod))
   }
 
-  podWritesOf(workload: Named): readonly Version<Pod>[] {
-    const isOwn = ({ before, after }: Version<Pod>) =>
+  podWritesOf(workload: Named): readonly ObjectVersion<Pod>[] {
+    const isOwn = ({ before, after }: ObjectVersion<Pod>) =>
       [before, after].some((pod) => pod && this.belongs(pod, workload))
     return this.writesOf<Pod>('Pod').filter(isOwn)
   }
 
-  endsOf(workload: Named): readonly Version<Pod>[] {
+  endsOf(workload: Named): readonly ObjectVersion<Pod>[] {
     return this.podWritesOf(workload).filter(
       ({ before, after }) => isAlive(before) && !isAlive(after),
     )
   }
 
-  creationsOf(workload: Named): readonly Version<Pod>[] {
+  creationsOf(workload: Named): readonly ObjectVersion<Pod>[] {
     return this.podWritesOf(workload).filter(({ before }) => !before)
   }
 

@@ -4,12 +4,12 @@ import { controllerOf, type KubeObject } from '#engine/api/object'
 import type { Reversed } from '#engine/explain/statements/action-kinds'
 import { jsonEqual } from '#engine/std/json-equal'
 import { type Evidence, objectIn } from './evidence'
-import type { Version } from './witness'
+import type { ObjectVersion } from './witness'
 
 const replicasOf = (object: KubeObject | undefined) => (object as Deployment)?.spec?.replicas
 
 /** Whether a controller's write does to the user's write what the statement says. */
-function undoes({ undoing, object }: Reversed, own: Version, write: Version, e: Evidence): boolean {
+function undoes({ undoing, object }: Reversed, own: ObjectVersion, write: ObjectVersion, e: Evidence): boolean {
   const { uid, name, namespace, ownerReferences = [] } = objectIn(write).metadata
   const isSame = uid === objectIn(own).metadata.uid
   const isDeletion = isSame && write.step?.verb === 'delete'
@@ -61,7 +61,7 @@ function valueAt(value: unknown, path: string): unknown {
 /** Whether the user would get the change by making it in the statement's source. */
 function isSource(
   { object, source, field, undoing }: Reversed,
-  own: Version,
+  own: ObjectVersion,
   e: Evidence,
 ): boolean {
   if (!source) return true

@@ -2,7 +2,7 @@
 import type { PersistentVolumeClaim, Pod, Service } from '#engine/api/generated/core-v1'
 import { controllerOf } from '#engine/api/object'
 import type { Cluster } from '#engine/cluster/cluster'
-import type { Account } from '#engine/explain/results/report'
+import type { ResultSummary } from '#engine/explain/results/report'
 import {
   rankOf,
   type Statement,
@@ -87,7 +87,7 @@ export class StatementRules {
     })
   }
 
-  sample(account: Account | undefined): void {
+  sample(account: ResultSummary | undefined): void {
     if (!account) return
     const evidence = new Evidence(this.#witness, account.from, this.#witness.cluster.sim.now)
     const ownEvidence = evidence.since(account.ownFrom)
@@ -129,7 +129,7 @@ export class StatementRules {
   }
 
   /** Only the next requests show whether a Service works. With several, it is unknown which they were for. */
-  #keepsPromise({ statements }: Account, e: Evidence): boolean {
+  #keepsPromise({ statements }: ResultSummary, e: Evidence): boolean {
     const isPromised = statements.some(
       (one) => one.kind === 'worksNow' && one.subjects.some(({ kind }) => kind === 'Service'),
     )
@@ -149,7 +149,7 @@ export class StatementRules {
    * An edit of a workload shares its result only with earlier inputs that wrote that workload or its pods,
    * and with a machine's fault only while that harms it.
    */
-  #hasOwnFacts({ step, from }: Account, e: Evidence): boolean {
+  #hasOwnFacts({ step, from }: ResultSummary, e: Evidence): boolean {
     const input = e.inputs.find(({ id }) => id === step)
     if (!input?.object || !workloadKinds.includes(input.object.kind)) return true
     const own = e.inputs.filter(({ action }) => action === input.action)
@@ -166,7 +166,7 @@ export class StatementRules {
   }
 
   /** Returns the bare pods and the disks that are gone since the latest input, and were never in the lead. */
-  #unsaidLosses({ lead, actedAt }: Account, e: Evidence): readonly string[] {
+  #unsaidLosses({ lead, actedAt }: ResultSummary, e: Evidence): readonly string[] {
     const shown = [lead.headline.statement, lead.detail?.statement]
     const named = shown.flatMap((one) =>
       one?.kind === 'podsLost' ? one.pods : one?.kind === 'claimsLost' ? one.claims : [],

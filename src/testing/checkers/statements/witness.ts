@@ -16,7 +16,7 @@ export interface Named {
   readonly name: string
 }
 
-export interface Version<T extends KubeObject = KubeObject> {
+export interface ObjectVersion<T extends KubeObject = KubeObject> {
   readonly time: Micros
   readonly before: T | undefined
   /** Undefined if the write removed the object. */
@@ -41,7 +41,7 @@ export const idOf = ({ kind, namespace = '', name }: Named): string =>
 export class Witness {
   readonly cluster: Cluster
   /** Each object's versions, oldest first, by its kind and then its id. */
-  readonly versions = new Map<string, Map<string, Version[]>>()
+  readonly versions = new Map<string, Map<string, ObjectVersion[]>>()
   /** When each write happened. */
   readonly writeTimes: Micros[] = []
   /** The user's writes, lab commands and typed lines. */
@@ -102,10 +102,10 @@ export class Witness {
     }
   }
 
-  #add(version: Version): void {
+  #add(version: ObjectVersion): void {
     const name = nameOf((version.after ?? version.before)!)
     if (name.kind === 'Event' || name.kind === 'Lease') return
-    const ofKind = this.versions.get(name.kind) ?? new Map<string, Version[]>()
+    const ofKind = this.versions.get(name.kind) ?? new Map<string, ObjectVersion[]>()
     const history = ofKind.get(idOf(name)) ?? []
     history.push(version)
     this.versions.set(name.kind, ofKind.set(idOf(name), history))

@@ -5,7 +5,7 @@ import type { Pod, Service } from '#engine/api/generated/core-v1'
 import { hasCondition, isReady } from '#engine/api/machinery/conditions'
 import { serviceSelects } from '#engine/api/networking/service-selector'
 import { controllerOf } from '#engine/api/object'
-import type { Claims, Pace, workloadKinds } from '#engine/explain/statements/workload-kinds'
+import type { Claims, RolloutPace, workloadKinds } from '#engine/explain/statements/workload-kinds'
 import { seconds } from '#engine/sim/time'
 import { jsonEqual } from '#engine/std/json-equal'
 import { effectDelayMax } from '../diagnosis-exemptions'
@@ -87,7 +87,7 @@ function replacedCount(e: Evidence, workload: Named): number {
   return Math.min(old.length, present.length) - kept.length
 }
 
-function keptPace(e: Evidence, workload: Named, pace: Pace): boolean {
+function keptPace(e: Evidence, workload: Named, pace: RolloutPace): boolean {
   const creations = e.creationsOf(workload)
   const old = uidsOf(e.before.podsOf(workload))
   const isOld = ({ metadata }: Pod) => old.has(metadata.uid)

@@ -5,7 +5,7 @@ import type { KubeObject } from '#engine/api/object'
 import { summarizeExample } from '../../../tools/plugins/example-files-plugin'
 import { objectsOf } from '../../scenario/manifest'
 
-export interface App {
+export interface BrokenApp {
   readonly name: string
   /** `NAMESPACE` stands for the namespace, and each `# check: LINE` succeeds while the app works. */
   readonly yaml: string
@@ -13,13 +13,13 @@ export interface App {
   readonly isOwn: boolean
 }
 
-const inNamespace = ({ yaml }: App, namespace: string): string =>
+const inNamespace = ({ yaml }: BrokenApp, namespace: string): string =>
   yaml.replaceAll('NAMESPACE', namespace)
 
-export const objectsIn = (app: App, namespace: string): readonly KubeObject[] =>
+export const objectsIn = (app: BrokenApp, namespace: string): readonly KubeObject[] =>
   objectsOf(inNamespace(app, namespace))
 
-export const checksIn = (app: App, namespace: string): readonly string[] =>
+export const checksIn = (app: BrokenApp, namespace: string): readonly string[] =>
   inNamespace(app, namespace).match(/(?<=^# check: ).*/gm) ?? []
 
 function filesIn(folder: string, extension: string): readonly { name: string; text: string }[] {
@@ -34,7 +34,7 @@ function filesIn(folder: string, extension: string): readonly { name: string; te
     }))
 }
 
-export const ownApps: readonly App[] = filesIn('testdata', '.yaml').map(({ name, text }) => ({
+export const ownApps: readonly BrokenApp[] = filesIn('testdata', '.yaml').map(({ name, text }) => ({
   name,
   yaml: text,
   isOwn: true,
@@ -60,7 +60,7 @@ export const galleryManifests = filesIn('../../../teaching/lessons/examples/topi
   ({ name, text }) => ({ name, yaml: summarizeExample(text).yaml }),
 )
 
-export const galleryApps: readonly App[] = galleryManifests
+export const galleryApps: readonly BrokenApp[] = galleryManifests
   .filter(({ yaml }) => isSuitable(yaml))
   .map(({ name, yaml }) => ({
     name: `gallery/${name}`,

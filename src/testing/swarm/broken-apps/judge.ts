@@ -7,10 +7,10 @@ import type { Evidence } from '../../checkers/statements/evidence'
 import { leadsTo, type Slip } from './slips'
 
 export const outcomes = ['harmless', 'found', 'misplaced', 'missed', 'false'] as const
-export type Outcome = (typeof outcomes)[number]
+export type AppOutcome = (typeof outcomes)[number]
 
 /** What an app does at one instant, and what the diagnosis says of it. */
-export interface Observation {
+export interface AppObservation {
   /** Undefined if the app works. */
   readonly failure: string | undefined
   /** The result of `verdictsOf`. */
@@ -54,7 +54,7 @@ interface Original {
 }
 
 /** Grades a diagnosis that isn't false. After a change to a live object, any source counts. */
-export function grade(seen: Observation, original: Original, slip: Slip | undefined): Outcome {
+export function grade(seen: AppObservation, original: Original, slip: Slip | undefined): AppOutcome {
   if (!seen.failure) return 'harmless'
   const causes = seen.verdicts
     .filter(namesCause)

@@ -14,8 +14,8 @@ import { workstationAt } from '../../workstation/workstation'
 import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
 import { findFailure, hasHeldObject } from './app-health'
-import { type App, checksIn, galleryApps, objectsIn, ownApps } from './apps'
-import { findFalsehood, grade, type Observation, type Outcome, verdictsOf } from './judge'
+import { type BrokenApp, checksIn, galleryApps, objectsIn, ownApps } from './apps'
+import { findFalsehood, grade, type AppObservation, type AppOutcome, verdictsOf } from './judge'
 import { type LiveChange, liveChangesOf } from './live-changes'
 import { type Slip, slipsOf, withSlip } from './slips'
 
@@ -34,7 +34,7 @@ interface Size {
 
 /** An app in a namespace. */
 interface Copy {
-  readonly app: App
+  readonly app: BrokenApp
   readonly namespace: string
 }
 
@@ -55,7 +55,7 @@ class MutantsRun {
   readonly #c: Scenario
   readonly #random: Random
   readonly #witness: Witness
-  readonly #observations = new Map<Copy, Observation>()
+  readonly #observations = new Map<Copy, AppObservation>()
   /** Why the diagnosis of a copy is false. */
   readonly #falsehoods = new Map<Copy, string>()
 
@@ -113,7 +113,7 @@ class MutantsRun {
   }
 
   /** Starts each app unchanged, and returns the copies that work. */
-  #startOriginals(apps: readonly App[]): readonly Copy[] {
+  #startOriginals(apps: readonly BrokenApp[]): readonly Copy[] {
     const copies = apps.map((app, index) => ({ app, namespace: `original-${index}` }))
     const applied = copies.filter((copy) => {
       this.#createNamespace(copy)
@@ -213,12 +213,12 @@ class MutantsRun {
     const findings: string[] = []
     for (const original of originals) {
       const { app } = original
-      const { failure, verdicts: remarks } = this.#observations.get(original) as Observation
+      const { failure, verdicts: remarks } = this.#observations.get(original) as AppObservation
       if (this.#falsehoods.has(original)) findings.push(this.#describe('false', original))
       // Some of the gallery's apps break by themselves after a while.
       const graded = failure ? [] : mutants.filter((mutant) => mutant.app === app)
       for (const mutant of graded) {
-        const seen = this.#observations.get(mutant) as Observation
+        const seen = this.#observations.get(mutant) as AppObservation
         const objects = objectsIn(app, mutant.namespace)
         const isFalse = this.#falsehoods.has(mutant)
         const outcome = isFalse ? 'false' : grade(seen, { objects, remarks }, mutant.slip)
@@ -234,8 +234,8 @@ class MutantsRun {
     return { ...reportOf(this.#c), counts, findings, failure }
   }
 
-  #describe(outcome: Outcome, copy: Copy, change = 'unchanged'): string {
-    const { failure, verdicts } = this.#observations.get(copy) as Observation
+  #describe(outcome: AppOutcome, copy: Copy, change = 'unchanged'): string {
+    const { failure, verdicts } = this.#observations.get(copy) as AppObservation
     const said = verdicts
       .filter(({ via }) => !verdicts.some(({ id }) => id === via))
       .map((one) => {

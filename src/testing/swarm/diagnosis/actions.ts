@@ -11,13 +11,13 @@ import { hasSlowLinks } from '../../checkers/health'
 import { refOf, type Scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { patchRequest } from '../workload'
-import { baseObjects, claimSpec, type WorkloadKind, workload } from './app'
+import { baseObjects, claimSpec, type SwarmWorkloadKind, workload } from './app'
 import { mistakes } from './mistakes'
 import { containerPaths, withField, withValueAt } from './plant'
 
-export type Input = LabCommand | ApiRequest
+export type SwarmInput = LabCommand | ApiRequest
 type Target = Pick<Scenario, 'cluster' | 'sim' | 'spec'>
-type Draw = (c: Target, random: Random) => Input | readonly Input[]
+type Draw = (c: Target, random: Random) => SwarmInput | readonly SwarmInput[]
 
 const job = withField(workload('Job', 'report'), 'spec.template.spec.containers', [
   { name: 'main', image: 'busybox:1.36', command: ['sleep', '150'] },
@@ -81,7 +81,7 @@ function drain(c: Target, random: Random): readonly ApiRequest[] {
 function plantMistake(_: Target, random: Random): readonly ApiRequest[] {
   const { kind, metadata } = pick(random, edited)
   const site = {
-    kind: kind as WorkloadKind,
+    kind: kind as SwarmWorkloadKind,
     name: metadata.name ?? '',
     container: pick(random, containerPaths),
     namespace: 'default',

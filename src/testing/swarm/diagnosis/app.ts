@@ -4,7 +4,7 @@ import type { KubeObject } from '#engine/api/object'
 import { objectsOf } from '../../scenario/manifest'
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Pod'] as const
-export type WorkloadKind = (typeof workloadKinds)[number]
+export type SwarmWorkloadKind = (typeof workloadKinds)[number]
 
 const everyContainer = {
   env: [
@@ -38,7 +38,7 @@ const podSpec = {
   ],
 }
 
-export function workload(kind: WorkloadKind, name: string): KubeObject {
+export function workload(kind: SwarmWorkloadKind, name: string): KubeObject {
   const labels = { app: name }
   const template = { metadata: { labels }, spec: podSpec }
   const selected = { selector: { matchLabels: labels }, template }

@@ -1,5 +1,5 @@
 // Mistakes that break one field of the app in `app.ts`.
-import type { WorkloadKind } from './app'
+import type { SwarmWorkloadKind } from './app'
 
 /**
  * An object and its field, such as `service/web spec.selector`. `$workload` stands for the workload,
@@ -7,7 +7,7 @@ import type { WorkloadKind } from './app'
  */
 export type FieldAddress = string
 
-export interface Mistake {
+export interface PlantedMistake {
   readonly at: FieldAddress
   /** Undefined removes the field. */
   readonly value: unknown
@@ -20,17 +20,17 @@ export interface Mistake {
   /** The id of the entry that is stuck. Defaults to the workload's. */
   readonly entry?: string
   /** The kinds of workload in which it is a mistake. Defaults to all. */
-  readonly kinds?: readonly WorkloadKind[]
+  readonly kinds?: readonly SwarmWorkloadKind[]
   /** True if only a first apply can have it: the field is immutable, or running pods don't read it. */
   readonly isFirstOnly?: true
   /** True if nothing shows why the program fails, so that the diagnosis may name no field. */
   readonly isObscure?: true
 }
 
-type Mistakes = { readonly [name: string]: Mistake }
-type Options = Omit<Mistake, 'at' | 'value'>
+type Mistakes = { readonly [name: string]: PlantedMistake }
+type Options = Omit<PlantedMistake, 'at' | 'value'>
 
-const set = (at: FieldAddress, value: unknown, options?: Options): Mistake => ({
+const set = (at: FieldAddress, value: unknown, options?: Options): PlantedMistake => ({
   at,
   value,
   ...options,

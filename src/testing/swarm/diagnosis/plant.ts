@@ -3,14 +3,14 @@ import type { KubeObject } from '#engine/api/object'
 import type { FieldPath, Source } from '#engine/lab/diagnosis/diagnosis'
 import { sourceText } from '#engine/lab/diagnosis/text'
 import { idOf } from '../../checkers/health'
-import { baseObjects, optionalObjects, type WorkloadKind, workload } from './app'
-import type { FieldAddress, Mistake } from './mistakes'
+import { baseObjects, optionalObjects, type SwarmWorkloadKind, workload } from './app'
+import type { FieldAddress, PlantedMistake } from './mistakes'
 
 export const containerPaths = ['containers[0]', 'containers[1]', 'initContainers[0]'] as const
 
 /** What the variables of a `FieldAddress` stand for. */
-export interface Site {
-  readonly kind: WorkloadKind
+export interface FieldVariables {
+  readonly kind: SwarmWorkloadKind
   readonly name: string
   readonly container: (typeof containerPaths)[number]
   readonly namespace: string
@@ -27,7 +27,7 @@ export interface Planted {
 }
 
 /** Replaces the variables, and adds the namespace. */
-function resolve(place: FieldAddress, { kind, name, container, namespace }: Site): string {
+function resolve(place: FieldAddress, { kind, name, container, namespace }: FieldVariables): string {
   const template = kind === 'Pod' ? '' : 'spec.template.'
   return place
     .replace('$container', `$pod.${container}`)
@@ -52,14 +52,14 @@ export const withField = (object: KubeObject, field: string, value: unknown): Ku
 
 export function withValueAt(
   objects: readonly KubeObject[],
-  { at, value }: Pick<Mistake, 'at' | 'value'>,
-  site: Site,
+  { at, value }: Pick<PlantedMistake, 'at' | 'value'>,
+  site: FieldVariables,
 ): readonly KubeObject[] {
   const [id, field = ''] = resolve(at, site).split(' ')
   return objects.map((object) => (idOf(object) === id ? withField(object, field, value) : object))
 }
 
-export function plant(mistake: Mistake, site: Site): Planted {
+export function plant(mistake: PlantedMistake, site: FieldVariables): Planted {
   const { at, or = [], given = {}, needs = [], entry = '$workload' } = mistake
   const { kind, name, namespace } = site
   const needed = optionalObjects.filter((object) => needs.includes(idOf(object)))

@@ -14,7 +14,7 @@ import { refOf, type Scenario, scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
 import { workloadKinds } from './app'
-import { type Mistake, mistakes } from './mistakes'
+import { type PlantedMistake, mistakes } from './mistakes'
 import { containerPaths, isSourceOf, type Planted, plant } from './plant'
 
 /** By then every mistake must be `stuck`: the slowest needs three kills by a probe. */
@@ -26,11 +26,11 @@ interface Case extends Planted {
   readonly title: string
   readonly namespace: string
   readonly isUpdate: boolean
-  readonly mistake: Mistake
+  readonly mistake: PlantedMistake
 }
 
 function caseOf(name: string, namespace: string, random: Random): Case {
-  const mistake = mistakes[name] as Mistake
+  const mistake = mistakes[name] as PlantedMistake
   const kind = pick(random, mistake.kinds ?? workloadKinds)
   const container = pick(random, containerPaths)
   const planted = plant(mistake, { kind, name: 'web', container, namespace })

@@ -19,7 +19,7 @@ import { formatSeconds } from '../../scenario/failure'
 import { type Scenario, scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
-import { app, cloudFaults, edits, faults, type Input, machineFaults, repairs } from './actions'
+import { app, cloudFaults, edits, faults, type SwarmInput, machineFaults, repairs } from './actions'
 
 const burstCount = 3
 /** Long enough for an eviction from a lost node. */
@@ -112,7 +112,7 @@ export class DiagnosisRun {
   }
 
   /** Sends an input, and ignores its error: a random one may not apply in the current state. */
-  send(input: Input): void {
+  send(input: SwarmInput): void {
     const c = this.#c
     this.#rules.health.refresh()
     const isCommand = 'type' in input

@@ -4,15 +4,15 @@ import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { minutes, seconds } from '#engine/sim/time'
 import { sampleOf } from '../../../tools/test-run/landing'
 import { scenario } from '../../scenario/scenario'
-import { app, type Input } from './actions'
+import { app, type SwarmInput } from './actions'
 import { runMistakes } from './run-mistakes'
 import { DiagnosisRun, runDiagnosisSeed } from './run-seed'
 
-const each = (type: 'powerOff' | 'powerOn', ...machines: readonly string[]): readonly Input[] =>
+const each = (type: 'powerOff' | 'powerOn', ...machines: readonly string[]): readonly SwarmInput[] =>
   machines.map((machine) => ({ type, machine }))
 
 /** Short runs of bursts. The mutants point at the first two, and the last is a regression test. */
-const incidents: readonly (readonly [string, readonly (readonly Input[])[]])[] = [
+const incidents: readonly (readonly [string, readonly (readonly SwarmInput[])[]])[] = [
   ['a dead worker', [each('powerOff', 'worker-2')]],
   ['a restarted worker', [[{ type: 'restart', machine: 'worker-2' }]]],
   [

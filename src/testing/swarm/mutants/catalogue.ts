@@ -1,9 +1,9 @@
-import type { Edit } from './mutate'
+import type { SourceEdit } from './mutate'
 
 /**
  * A deliberate bug, the test suite that must catch it, and the failure that the suite must report.
  */
-export interface Mutant extends Edit {
+export interface Mutant extends SourceEdit {
   readonly name: string
   /** The test file that must catch the bug, as a path relative to `src`. */
   readonly suite: string

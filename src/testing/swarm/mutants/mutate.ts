@@ -5,7 +5,7 @@ import { bundle } from '../../bundle'
 const src = path.resolve(import.meta.dirname, '../../..')
 
 /** A source edit that injects a bug. `replace` must occur exactly once in `file`. */
-export interface Edit {
+export interface SourceEdit {
   /** The file to edit, as a path relative to `src`. */
   readonly file: string
   readonly replace: string
@@ -16,7 +16,7 @@ export interface Edit {
  * Returns the file's contents with the edit applied. Throws unless the snippet occurs exactly once,
  * which means that the source has changed.
  */
-export function applyEdit({ file, replace, by }: Edit): string {
+export function applyEdit({ file, replace, by }: SourceEdit): string {
   const text = fs.readFileSync(path.join(src, file), 'utf8')
   const occurrences = text.split(replace).length - 1
   if (occurrences !== 1) {
@@ -32,7 +32,7 @@ export function applyEdit({ file, replace, by }: Edit): string {
  * `vitest` stays external, so that a test file can run under a different runner, which also
  * imports the lazy modules: CommonJS has no top-level `await`.
  */
-export async function bundleMutant(entry: string, edit: Edit | undefined): Promise<string> {
+export async function bundleMutant(entry: string, edit: SourceEdit | undefined): Promise<string> {
   const input = path.join(src, 'mutant-entry.ts')
   const files = new Map([[input, `import './${entry}'; export * from './engine/sim/lazy-module'`]])
   if (edit) files.set(path.join(src, edit.file), applyEdit(edit))

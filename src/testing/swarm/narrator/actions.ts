@@ -11,7 +11,7 @@ export interface TeacherAction {
   readonly mayStopApi?: boolean
 }
 
-export interface Stage {
+export interface SwarmScene {
   readonly apps: Apps
   readonly masters: readonly string[]
   readonly random: Random
@@ -56,7 +56,7 @@ const power = (machine: string) => ({
   undo: `lab powerOn ${machine}`,
 })
 
-export const teacherActions: readonly ((stage: Stage) => TeacherAction)[] = [
+export const teacherActions: readonly ((stage: SwarmScene) => TeacherAction)[] = [
   ({ apps, random }) => ({
     line: applyLine(webOf(apps, shapeOf(random, 6))),
     undo: `kubectl rollout undo deploy/${apps.web}`,

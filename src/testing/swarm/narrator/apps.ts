@@ -12,7 +12,7 @@ export interface Apps {
   readonly bare: string
 }
 
-export interface Shape {
+export interface AppShape {
   readonly replicas: number
   readonly image: string
 }
@@ -25,7 +25,7 @@ export const appNames: readonly Apps[] = [
 const workload = (
   kind: string,
   name: string,
-  { replicas, image }: Shape,
+  { replicas, image }: AppShape,
   rest: { spec?: object; pod?: object; annotations?: object } = {},
 ) => ({
   apiVersion: 'apps/v1',
@@ -47,9 +47,9 @@ const claim = (name: string) => ({
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 })
 
-export const webOf = ({ web }: Apps, shape: Shape): object => workload('Deployment', web, shape)
+export const webOf = ({ web }: Apps, shape: AppShape): object => workload('Deployment', web, shape)
 
-export const dbOf = ({ db }: Apps, shape: Shape): object =>
+export const dbOf = ({ db }: Apps, shape: AppShape): object =>
   workload('StatefulSet', db, shape, {
     spec: { serviceName: db, volumeClaimTemplates: [claim('data')] },
   })
@@ -64,7 +64,7 @@ export const bareOf = ({ bare }: Apps): object => ({
 export const twinNamespace = 'dev'
 
 /** A namespace whose Deployment and pod have the names of those in `default`. */
-export const twinsOf = (apps: Apps, shape: Shape): readonly object[] => [
+export const twinsOf = (apps: Apps, shape: AppShape): readonly object[] => [
   { apiVersion: 'v1', kind: 'Namespace', metadata: { name: twinNamespace } },
   { ...webOf(apps, shape), metadata: { name: apps.web, namespace: twinNamespace } },
   { ...bareOf(apps), metadata: { name: apps.bare, namespace: twinNamespace } },

@@ -8,7 +8,7 @@ import { driverWorkloads } from '#engine/lab/spec/storage-driver'
 import type { Random } from '#engine/sim/random'
 import { type Micros, seconds } from '#engine/sim/time'
 import type { Scenario } from '../../scenario/scenario'
-import { type Fault, faults, tryCommand } from '../faults'
+import { type SwarmFault, faults, tryCommand } from '../faults'
 import { patchRequest } from '../workload'
 
 const { namespace, controller, node: nodePlugin } = driverWorkloads
@@ -49,7 +49,7 @@ const outage = (random: Random): Micros => seconds(random.between(5, 120))
  * Loses a worker: briefly, or until after the forced detach, or with the out-of-service taint. On
  * an isolated worker that taint is a mistake, which must still not lead to two writers.
  */
-function loseWorker(lose: 'powerOff' | 'isolate', recover: 'powerOn' | 'reconnect'): Fault {
+function loseWorker(lose: 'powerOff' | 'isolate', recover: 'powerOn' | 'reconnect'): SwarmFault {
   return (c, random, heal) => {
     const machine = anyWorker(c, random)
     tryCommand(c, { type: lose, machine })
@@ -62,7 +62,7 @@ function loseWorker(lose: 'powerOff' | 'isolate', recover: 'powerOn' | 'reconnec
   }
 }
 
-function temporary(start: LabCommand, end: LabCommand): Fault {
+function temporary(start: LabCommand, end: LabCommand): SwarmFault {
   return (c, random, heal) => {
     tryCommand(c, start)
     heal(outage(random), () => tryCommand(c, end))
@@ -72,7 +72,7 @@ function temporary(start: LabCommand, end: LabCommand): Fault {
 const fastAttach: LabCommand = { type: 'slowAttach', delay: '0s' }
 const workingBackend: LabCommand = { type: 'setStorageBackend', state: 'ok' }
 
-export const storageFaults: Readonly<Record<string, Fault>> = {
+export const storageFaults: Readonly<Record<string, SwarmFault>> = {
   deadWorker: loseWorker('powerOff', 'powerOn'),
   isolatedWorker: loseWorker('isolate', 'reconnect'),
   restartWorker: (c, random) => tryCommand(c, { type: 'restart', machine: anyWorker(c, random) }),
@@ -99,10 +99,10 @@ export const storageFaults: Readonly<Record<string, Fault>> = {
   },
   slowAttach: temporary({ type: 'slowAttach', delay: '90s' }, fastAttach),
   backendDown: temporary({ type: 'setStorageBackend', state: 'failing' }, workingBackend),
-  killControlPlane: faults.killControlPlane as Fault,
-  killNodeProcess: faults.killNodeProcess as Fault,
-  loseMessages: faults.loseMessages as Fault,
-  cutOneWay: faults.cutOneWay as Fault,
+  killControlPlane: faults.killControlPlane as SwarmFault,
+  killNodeProcess: faults.killNodeProcess as SwarmFault,
+  loseMessages: faults.loseMessages as SwarmFault,
+  cutOneWay: faults.cutOneWay as SwarmFault,
 }
 
 const deleteNode = (name: string): ApiRequest => ({

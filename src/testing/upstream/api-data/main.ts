@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { ApiClient } from '#hosts/command/attach/api-client'
+import { RawApiClient } from '#hosts/command/attach/api-client'
 import { loadContext } from '#hosts/command/attach/context'
-import { Credentials } from '#hosts/command/attach/credentials'
+import { ContextCredentials } from '#hosts/command/attach/credentials'
 import type { Get } from './cluster'
 import { dataDirectory, mergeAdditions } from './files'
 import { generate } from './generate'
@@ -18,8 +18,8 @@ Without inputs, it only merges src/engine/api/data/additions into the generated 
 
 function connect(kubeconfig: string, context: string | undefined): Get {
   const load = () => loadContext([kubeconfig], context)
-  const credentials = new Credentials(load(), load)
-  const client = new ApiClient({ credentials, userAgent: 'kubarium-api-data' })
+  const credentials = new ContextCredentials(load(), load)
+  const client = new RawApiClient({ credentials, userAgent: 'kubarium-api-data' })
   return async <Body>(path: string) => {
     const { status, body } = await client.send({ method: 'GET', path })
     if (status === 200) return body as Body

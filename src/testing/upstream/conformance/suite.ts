@@ -12,7 +12,7 @@ import { type Scenario, scenario } from '../../scenario/scenario'
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'
 export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-1'
 
-export interface ExecResult {
+export interface SuiteExecResult {
   readonly stdout: string
   readonly stderr: string
   /** The command's exit code. Undefined if the exec stream never opened. */
@@ -144,7 +144,7 @@ export class Suite {
     return this.send({ method: 'GET', path })
   }
 
-  exec(name: string, command: string | readonly string[], container?: string): ExecResult {
+  exec(name: string, command: string | readonly string[], container?: string): SuiteExecResult {
     const frames: ConnectionFrame[] = []
     const request = {
       method: 'POST',

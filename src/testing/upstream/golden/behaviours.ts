@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario/scenario'
 import { bootGoldenCluster, createObject, type ListedObject, listItems, sendRequest } from './http'
 import { maskText } from './mask'
 import { readRecording } from './recording'
-import type { Score } from './score'
+import type { GoldenScore } from './score'
 
 interface Step {
   readonly waitMs?: number
@@ -60,7 +60,7 @@ function listAllObjects(scenario: Scenario, namespace: string): Behaviour['objec
  * Replays recorded workloads on four workers, and compares the final objects and the controllers'
  * Events with the recording.
  */
-export function replayBehaviours(directory: string, score: Score): void {
+export function replayBehaviours(directory: string, score: GoldenScore): void {
   for (const behaviour of readRecording<readonly Behaviour[]>(directory, 'behaviours.json') ?? []) {
     const { name, namespace, steps } = behaviour
     const scenario = bootGoldenCluster(4, [namespace])
@@ -233,7 +233,7 @@ const ignoredReasons = new Set(
 function compareEvents(
   scenario: Scenario,
   { name, namespace, events }: Behaviour,
-  score: Score,
+  score: GoldenScore,
 ): void {
   const actualEvents = listItems(scenario, `/api/v1/namespaces/${namespace}/events`)
     .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))

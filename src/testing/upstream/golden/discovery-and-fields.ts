@@ -5,7 +5,7 @@ import { decodeBody } from '#engine/api/schema/decode'
 import { bootGoldenCluster, sendRequest } from './http'
 import { differences, mask } from './mask'
 import { readJsonLines, readRecording } from './recording'
-import type { Score } from './score'
+import type { GoldenScore } from './score'
 
 const aggregatedMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
@@ -13,7 +13,7 @@ const aggregatedMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIG
  * Compares the discovery documents with the recording, which is keyed by path. The prefix
  * `aggregated:` requests aggregated discovery.
  */
-export function replayDiscovery(directory: string, score: Score): void {
+export function replayDiscovery(directory: string, score: GoldenScore): void {
   const documents = readRecording<{ [path: string]: unknown }>(directory, 'discovery.json')
   if (!documents) return
   const scenario = bootGoldenCluster(0, [])
@@ -39,7 +39,7 @@ interface Body {
  * Checks recorded objects that have every field of their kind set. Strict decoding must accept
  * every field, and a protobuf round trip must lose none.
  */
-export function replayFields(directory: string, score: Score): void {
+export function replayFields(directory: string, score: GoldenScore): void {
   for (const body of readJsonLines<Body>(directory, 'every-field.jsonl')) {
     const { apiVersion, kind } = body
     if (apiVersion === undefined) continue

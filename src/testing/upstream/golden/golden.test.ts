@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { replayGolden } from './replay'
-import { Score } from './score'
+import { GoldenScore } from './score'
 
 describe('responses recorded from a real control plane (A16)', () => {
   it('are reproduced: defaults, errors, tables, placements, node scores, rollouts, discovery', () => {
@@ -19,7 +19,7 @@ describe('responses recorded from a real control plane (A16)', () => {
 })
 
 describe('Score', () => {
-  const score = new Score()
+  const score = new GoldenScore()
   for (let i = 0; i < 8; i++) score.count('create object', i !== 3, () => `number ${i}`)
 
   it('lists the responses that differ', () => {

@@ -2,14 +2,14 @@ import { replayBehaviours } from './behaviours'
 import { replayDiscovery, replayFields } from './discovery-and-fields'
 import { replayRequests } from './requests'
 import { replayScheduling } from './scheduling'
-import { Score } from './score'
+import { GoldenScore } from './score'
 import { replaySequences } from './sequences'
 
 /**
  * The golden suites by name. Each replays its own file in the directory, and does nothing if that
  * file is missing.
  */
-export const suites: { readonly [suite: string]: (directory: string, score: Score) => void } = {
+export const suites: { readonly [suite: string]: (directory: string, score: GoldenScore) => void } = {
   create: (directory, score) => replayRequests(directory, 'create', score),
   mutate: (directory, score) => replayRequests(directory, 'mutate', score),
   sequences: replaySequences,
@@ -26,8 +26,8 @@ export const suites: { readonly [suite: string]: (directory: string, score: Scor
 export function replayGolden(
   directory: string,
   only: readonly string[] = Object.keys(suites),
-): Score {
-  const score = new Score()
+): GoldenScore {
+  const score = new GoldenScore()
   for (const suite of only) suites[suite]?.(directory, score)
   return score
 }

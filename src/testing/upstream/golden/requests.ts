@@ -1,7 +1,7 @@
 import { bootGoldenCluster, createObject } from './http'
 import { differences, mask } from './mask'
 import { readJsonLines, readRecording } from './recording'
-import type { Score } from './score'
+import type { GoldenScore } from './score'
 
 interface RecordedCreate {
   readonly id: string
@@ -15,7 +15,7 @@ interface RecordedCreate {
  * Replays independent create requests as dry runs. Compares the defaulted object if a request is
  * accepted, and the error if it is rejected.
  */
-export function replayRequests(directory: string, suite: string, score: Score): void {
+export function replayRequests(directory: string, suite: string, score: GoldenScore): void {
   const recordings = readJsonLines<RecordedCreate>(directory, `${suite}.jsonl`)
   if (recordings.length === 0) return
   const scenario = bootGoldenCluster(1, readRecording<string[]>(directory, 'namespaces.json') ?? [])

@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario/scenario'
 import { bootGoldenCluster, createObject, listItems, sendRequest } from './http'
 import { differences, maskText } from './mask'
 import { readRecording } from './recording'
-import type { Score } from './score'
+import type { GoldenScore } from './score'
 
 interface RecordedNode {
   readonly name: string
@@ -48,7 +48,7 @@ const core = `/api/v1/namespaces/${namespace}`
  * Replays recorded scheduling cases. Each creates pods one at a time, on Node objects that have no
  * machine behind them.
  */
-export function replayScheduling(directory: string, score: Score): void {
+export function replayScheduling(directory: string, score: GoldenScore): void {
   for (const testCase of readRecording<readonly SchedulingCase[]>(directory, 'scheduling.json') ??
     []) {
     const scenario = bootGoldenCluster(0, [namespace])
@@ -93,7 +93,7 @@ function schedulePod(
   scenario: Scenario,
   { name, scores, observed }: SchedulingCase,
   pod: Pod,
-  score: Score,
+  score: GoldenScore,
 ): void {
   const path = `${core}/pods`
   createObject(scenario, path, pod)
@@ -127,7 +127,7 @@ function schedulePod(
  */
 const ignoredPlugin = 'DynamicResources'
 
-function compareScores(scenario: Scenario, want: ScoresByNode, label: string, score: Score): void {
+function compareScores(scenario: Scenario, want: ScoresByNode, label: string, score: GoldenScore): void {
   const name = label.split(' ').at(-1) as string
   const inspection = scenario.cluster.inspect({ kind: 'pod', namespace, name })
   const nodeScores = inspection?.kind === 'pod' ? (inspection.decision?.scores ?? []) : []
@@ -141,7 +141,7 @@ function compareScores(scenario: Scenario, want: ScoresByNode, label: string, sc
 
 const eventText = (message: string) => maskText(message.replace(/by pod \S+/, 'by pod *'))
 
-function compareFinalState(scenario: Scenario, testCase: SchedulingCase, score: Score): void {
+function compareFinalState(scenario: Scenario, testCase: SchedulingCase, score: GoldenScore): void {
   const pods = listItems(scenario, `${core}/pods`) as unknown as readonly Pod[]
   for (const want of testCase.observed.pods) {
     const got = pods.find(({ metadata }) => metadata.name === want.name)

@@ -7,7 +7,7 @@ interface Tally {
 export type Floors = number | { readonly [metric: string]: number }
 
 /** Counts how many responses matched the recording, per metric (such as `create object`). */
-export class Score {
+export class GoldenScore {
   readonly failures: string[] = []
   readonly #tallies = new Map<string, Tally>()
 

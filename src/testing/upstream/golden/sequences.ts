@@ -11,7 +11,7 @@ import {
 } from './http'
 import { differences, mask, maskText } from './mask'
 import { readRecording } from './recording'
-import type { Score } from './score'
+import type { GoldenScore } from './score'
 
 interface Exchange {
   readonly request: RecordedRequest
@@ -63,7 +63,7 @@ function normalizeBody(body: unknown): unknown {
  * Replays sequences of requests, in which each request depends on the state that the earlier
  * requests left.
  */
-export function replaySequences(directory: string, score: Score): void {
+export function replaySequences(directory: string, score: GoldenScore): void {
   for (const sequence of readRecording<readonly Sequence[]>(directory, 'sequences.json') ?? []) {
     const scenario = bootGoldenCluster(0, [sequence.namespace])
     for (const [index, step] of sequence.steps.entries()) {
@@ -75,7 +75,7 @@ export function replaySequences(directory: string, score: Score): void {
   }
 }
 
-function replayExchange(scenario: Scenario, step: Exchange, location: string, score: Score): void {
+function replayExchange(scenario: Scenario, step: Exchange, location: string, score: GoldenScore): void {
   const { request, response } = step
   const got = sendRequest(scenario, request)
   if (step.unstable) return
@@ -101,7 +101,7 @@ function replayWatch(
   scenario: Scenario,
   step: RecordedWatch,
   location: string,
-  score: Score,
+  score: GoldenScore,
 ): void {
   const events: WatchEvent[] = []
   let status = 0

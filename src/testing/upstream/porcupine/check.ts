@@ -1,5 +1,5 @@
 // A linearizability checker that follows Porcupine's `checkSingle` (anishathalye/porcupine).
-import type { Model, Operation } from './model'
+import type { Model, HistoryOperation } from './model'
 
 export interface LinearizabilityVerdict {
   /** The result of the check. `unknown` means that the time budget ran out. */
@@ -14,7 +14,7 @@ export interface LinearizabilityVerdict {
 /** A call or a return, as a node in the time-ordered linked list of all calls and returns. */
 interface Entry<I, O> {
   readonly id: number
-  readonly operation: Operation<I, O>
+  readonly operation: HistoryOperation<I, O>
   /** For a call, the matching return. Undefined for a return. */
   match: Entry<I, O> | undefined
   previous: Entry<I, O>
@@ -36,7 +36,7 @@ function cpuTimeMs(): number {
  */
 export function checkHistory<S, I, O>(
   model: Model<S, I, O>,
-  history: readonly Operation<I, O>[],
+  history: readonly HistoryOperation<I, O>[],
   budgetMs: number,
 ): LinearizabilityVerdict {
   const deadline = cpuTimeMs() + budgetMs
@@ -59,9 +59,9 @@ class Search<S, I, O> {
   #hash = 0
   readonly #visited = new Map<string | number, Map<number, Uint32Array[]>>()
   #maxDepth = 0
-  #stuckAt: Operation<I, O> | undefined
+  #stuckAt: HistoryOperation<I, O> | undefined
 
-  constructor(model: Model<S, I, O>, history: readonly Operation<I, O>[]) {
+  constructor(model: Model<S, I, O>, history: readonly HistoryOperation<I, O>[]) {
     this.#model = model
     this.#head = buildEntryList(history)
     this.#linearized = new Uint32Array((history.length + 31) >> 5)
@@ -143,7 +143,7 @@ function sameBits(a: Uint32Array, b: Uint32Array): boolean {
  * Builds the linked list of all calls and returns in time order, and returns its sentinel head. At
  * equal times, calls come before returns.
  */
-function buildEntryList<I, O>(history: readonly Operation<I, O>[]): Entry<I, O> {
+function buildEntryList<I, O>(history: readonly HistoryOperation<I, O>[]): Entry<I, O> {
   const events = history.flatMap((operation, id) => [
     { time: operation.call, isCall: true, id, operation },
     { time: operation.end, isCall: false, id, operation },

@@ -2,7 +2,7 @@
  * One operation of a history, from its call to its response. `end` is `Infinity` if no response
  * arrived.
  */
-export interface Operation<I, O> {
+export interface HistoryOperation<I, O> {
   /** The time of the call. Only the order of times matters, and equal times count as concurrent. */
   readonly call: number
   readonly end: number
@@ -26,5 +26,5 @@ export interface Model<S, I, O> {
    * Splits a history into partitions, such that the history is linearizable if and only if each
    * partition is (Herlihy and Wing, 3.3).
    */
-  partition?(history: readonly Operation<I, O>[]): ReadonlyMap<string, readonly Operation<I, O>[]>
+  partition?(history: readonly HistoryOperation<I, O>[]): ReadonlyMap<string, readonly HistoryOperation<I, O>[]>
 }

@@ -1,4 +1,4 @@
-import type { Model, Operation } from './model'
+import type { Model, HistoryOperation } from './model'
 
 /** A register's value. `null` means that the register is empty. */
 export type RegisterValue = string | number | null
@@ -23,7 +23,7 @@ export type RegisterOutput =
   | { readonly type: 'refused' }
   | { readonly type: 'unknown' }
 
-export type RegisterOperation = Operation<RegisterInput, RegisterOutput>
+export type RegisterOperation = HistoryOperation<RegisterInput, RegisterOutput>
 
 /** The model of one register per key, with read, write and compare-and-swap. */
 export const registers: Model<RegisterValue, RegisterInput, RegisterOutput> = {

@@ -7,7 +7,7 @@ import {
 } from '#engine/control-plane/raft/confchange/changer'
 import { describeConfig, EMPTY_CONFIG } from '#engine/control-plane/raft/tracker/config'
 import { parseConfChanges } from './conf-changes'
-import type { Directive } from './datadriven'
+import type { TestDirective } from './datadriven'
 import { describeProgress } from './progress-map'
 
 /**
@@ -23,13 +23,13 @@ export class ConfChangeRun {
     lastIndex: 0,
   }
 
-  handle(directive: Directive): string {
+  handle(directive: TestDirective): string {
     const output = this.#apply(directive)
     this.#base = { ...this.#base, lastIndex: this.#base.lastIndex + 1 }
     return output
   }
 
-  #apply(directive: Directive): string {
+  #apply(directive: TestDirective): string {
     const changes = parseConfChanges(directive.input)
     if (typeof changes === 'string') return changes
     let outcome: ChangeOutcome

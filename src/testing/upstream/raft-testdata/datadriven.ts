@@ -4,13 +4,13 @@ export interface DirectiveArg {
   readonly values: readonly string[]
 }
 
-export interface Command {
+export interface TestCommand {
   readonly name: string
   readonly args: readonly DirectiveArg[]
 }
 
 /** One command of a data-driven file, with its input and expected output. */
-export interface Directive extends Command {
+export interface TestDirective extends TestCommand {
   /** The line number of the command, starting at 1. */
   readonly line: number
   readonly input: string
@@ -25,10 +25,10 @@ const SEPARATOR = '----'
  * the output starts with a second `----`, it extends to the next pair of `----` lines instead.
  * Skips comments, and throws on a malformed command.
  */
-export function parseDirectives(text: string): Directive[] {
+export function parseDirectives(text: string): TestDirective[] {
   const lines = text.split('\n').map((line) => (line.endsWith('\r') ? line.slice(0, -1) : line))
   if (lines.at(-1) === '') lines.pop()
-  const directives: Directive[] = []
+  const directives: TestDirective[] = []
   const cursor = { at: 0 }
   while (cursor.at < lines.length) {
     const line = cursor.at + 1
@@ -88,7 +88,7 @@ function takeExpected(lines: readonly string[], cursor: Cursor): string[] {
 }
 
 /** Parses a command line. Returns undefined if the line is blank. */
-export function parseCommand(line: string): Command | undefined {
+export function parseCommand(line: string): TestCommand | undefined {
   const tokens: DirectiveArg[] = []
   let rest = line.trim()
   while (rest !== '') {

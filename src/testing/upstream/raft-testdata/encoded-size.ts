@@ -1,4 +1,4 @@
-import { asV2, confChangeOf, type Entry, type EntrySize } from '#engine/control-plane/raft/index'
+import { asV2, confChangeOf, type RaftLogEntry, type EntrySize } from '#engine/control-plane/raft/index'
 
 function varintSize(value: number): number {
   let size = 1
@@ -10,7 +10,7 @@ const varintFieldSize = (value: number): number => 1 + varintSize(value)
 
 const encoder = new TextEncoder()
 
-function dataSize(entry: Entry): number {
+function dataSize(entry: RaftLogEntry): number {
   if (entry.data === undefined) return 0
   const change = confChangeOf(entry)
   if (change === undefined) return encoder.encode(String(entry.data)).length

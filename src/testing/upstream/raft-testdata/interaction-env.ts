@@ -8,8 +8,8 @@ import {
   type Message,
   type Snapshot,
 } from '#engine/control-plane/raft/index'
-import { Member, type MemberOptions } from './interaction-member'
-import { Output } from './output'
+import { TestMember, type MemberOptions } from './interaction-member'
+import { TestOutput } from './output'
 import { describeProgress } from './progress-map'
 
 export interface Recipient {
@@ -22,11 +22,11 @@ export interface Recipient {
  * `rafttest.InteractionEnv`. Methods return errors as strings, and undefined on success.
  */
 export class InteractionEnv {
-  readonly output = new Output()
-  readonly members: Member[] = []
+  readonly output = new TestOutput()
+  readonly members: TestMember[] = []
   #messages: Message[] = []
 
-  member(id: number): Member {
+  member(id: number): TestMember {
     const member = this.members[id - 1]
     if (member === undefined) throw new Error(`there is no node ${id}`)
     return member
@@ -37,7 +37,7 @@ export class InteractionEnv {
       return 'index must be specified as > 1 due to bootstrap'
     }
     for (let i = 0; i < count; i++) {
-      this.members.push(new Member(this.members.length + 1, options, snapshot, this.output))
+      this.members.push(new TestMember(this.members.length + 1, options, snapshot, this.output))
     }
     return undefined
   }
@@ -210,7 +210,7 @@ export class InteractionEnv {
     }
   }
 
-  #drain(member: Member, thread: 'append' | 'apply'): string | undefined {
+  #drain(member: TestMember, thread: 'append' | 'apply'): string | undefined {
     const pendingCount = (): number =>
       thread === 'append' ? member.appendWork.length : member.applyWork.length
     if (pendingCount() > 0) this.output.write(`> ${member.id} processing ${thread} thread\n`)

@@ -2,7 +2,7 @@ import {
   type ConfChange,
   type Config,
   confChangeOf,
-  type Entry,
+  type RaftLogEntry,
   type HardState,
   MemoryStorage,
   type Message,
@@ -10,7 +10,7 @@ import {
   type Snapshot,
 } from '#engine/control-plane/raft/index'
 import { encodedSize } from './encoded-size'
-import type { Output } from './output'
+import type { TestOutput } from './output'
 
 /** A storage whose snapshot is always the latest applied state, regardless of log compaction. */
 class HistoryStorage extends MemoryStorage {
@@ -32,7 +32,7 @@ export type MemberOptions = Partial<Omit<Config, 'id' | 'storage' | 'random' | '
  * A Raft member with its storage and a state machine that appends each command to a string:
  * etcd-io/raft's `rafttest.Node`.
  */
-export class Member {
+export class TestMember {
   readonly id: number
   readonly config: Config
   readonly storage: HistoryStorage
@@ -41,7 +41,7 @@ export class Member {
   appendWork: Message[] = []
   applyWork: Message[] = []
 
-  constructor(id: number, options: MemberOptions, snapshot: Snapshot | undefined, output: Output) {
+  constructor(id: number, options: MemberOptions, snapshot: Snapshot | undefined, output: TestOutput) {
     this.id = id
     this.storage = new HistoryStorage(snapshot ?? new MemoryStorage().snapshot())
     if (snapshot !== undefined) this.storage.applySnapshot(snapshot)
@@ -69,7 +69,7 @@ export class Member {
    */
   append(
     hardState: HardState | undefined,
-    entries: readonly Entry[],
+    entries: readonly RaftLogEntry[],
     snapshot: Snapshot | undefined,
   ): string | undefined {
     if (hardState !== undefined) this.storage.setHardState(hardState)
@@ -83,7 +83,7 @@ export class Member {
     return undefined
   }
 
-  apply(entries: readonly Entry[]): void {
+  apply(entries: readonly RaftLogEntry[]): void {
     for (const entry of entries) {
       const last = this.storage.snapshot()
       const change: ConfChange | undefined = confChangeOf(entry)

@@ -1,6 +1,6 @@
 import type { ConfChangeTransition } from '#engine/control-plane/raft/index'
 import { parseConfChanges } from './conf-changes'
-import { type Command, type Directive, type DirectiveArg, parseCommand } from './datadriven'
+import { type TestCommand, type TestDirective, type DirectiveArg, parseCommand } from './datadriven'
 import { InteractionEnv, type Recipient } from './interaction-env'
 import type { MemberOptions } from './interaction-member'
 
@@ -15,7 +15,7 @@ type Handler = (env: InteractionEnv, args: readonly DirectiveArg[]) => Directive
 export class InteractionRun {
   readonly #env = new InteractionEnv()
 
-  handle(directive: Directive): string {
+  handle(directive: TestDirective): string {
     const { output } = this.#env
     output.reset()
     const failure =
@@ -30,7 +30,7 @@ export class InteractionRun {
   }
 
   /** Runs a directive's command, and then any further commands in its input, one per line. */
-  #runAll(directive: Directive): DirectiveError {
+  #runAll(directive: TestDirective): DirectiveError {
     const failure = run(this.#env, directive)
     if (failure !== undefined) return failure
     for (const line of directive.input === '' ? [] : directive.input.split('\n')) {
@@ -44,7 +44,7 @@ export class InteractionRun {
   }
 }
 
-function run(env: InteractionEnv, { name, args }: Command): DirectiveError {
+function run(env: InteractionEnv, { name, args }: TestCommand): DirectiveError {
   const handler = HANDLERS[name]
   return handler === undefined ? 'unknown command' : handler(env, args)
 }
@@ -249,7 +249,7 @@ const TRANSITIONS: Readonly<Record<string, ConfChangeTransition>> = {
   explicit: 'ConfChangeTransitionJointExplicit',
 }
 
-function proposeConfChange(env: InteractionEnv, directive: Directive): DirectiveError {
+function proposeConfChange(env: InteractionEnv, directive: TestDirective): DirectiveError {
   let v1 = false
   let transition: ConfChangeTransition = 'ConfChangeTransitionAuto'
   for (const { key, values } of directive.args.slice(1)) {

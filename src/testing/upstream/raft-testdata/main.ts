@@ -1,6 +1,6 @@
-import { type FileReport, replayDirectory, type Section } from './replay'
+import { type FileReport, replayDirectory, type TestSection } from './replay'
 
-const SECTIONS: readonly Section[] = ['quorum', 'confchange', 'interaction']
+const SECTIONS: readonly TestSection[] = ['quorum', 'confchange', 'interaction']
 
 /**
  * Replays a directory of etcd-io/raft's data-driven files: `main.ts DIR [--verbose]`. Returns exit
@@ -37,7 +37,7 @@ function indent(title: string, text: string): string {
   return [`     ${title}:`, ...lines.map((line) => `       ${line}`)].join('\n')
 }
 
-function printSection(section: Section, reports: readonly FileReport[]): void {
+function printSection(section: TestSection, reports: readonly FileReport[]): void {
   const sectionReports = reports.filter((report) => report.section === section)
   const total = sectionReports.reduce((sum, report) => sum + report.total, 0)
   const passed = sectionReports.reduce((sum, report) => sum + report.passed, 0)

@@ -1,4 +1,4 @@
-import type { Logger } from '#engine/control-plane/raft/index'
+import type { RaftLogger } from '#engine/control-plane/raft/index'
 
 const LEVELS: readonly string[] = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE']
 const NONE = LEVELS.indexOf('NONE')
@@ -7,7 +7,7 @@ const NONE = LEVELS.indexOf('NONE')
  * Collects the output of an interaction command, including the log lines of all members:
  * etcd-io/raft's `rafttest.RedirectLogger`.
  */
-export class Output implements Logger {
+export class TestOutput implements RaftLogger {
   level = 0
   #text = ''
 

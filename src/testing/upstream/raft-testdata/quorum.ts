@@ -10,7 +10,7 @@ import {
   majorityCommittedIndex,
   majorityVoteResult,
 } from '#engine/control-plane/raft/quorum/majority'
-import type { Directive } from './datadriven'
+import type { TestDirective } from './datadriven'
 
 class AckedMap extends Map<number, number> implements AckedIndexer {
   ackedIndex(id: number): number | undefined {
@@ -33,7 +33,7 @@ interface QuorumInput {
  * Runs the `committed` and `vote` commands of the quorum files, with the cross-checks of
  * `TestDataDriven` in etcd-io/raft's `quorum` package.
  */
-export function handleQuorum(directive: Directive): string {
+export function handleQuorum(directive: TestDirective): string {
   const input = parseInput(directive)
   const incoming = new Set(input.ids)
   const outgoing = new Set(input.otherIds)
@@ -48,7 +48,7 @@ export function handleQuorum(directive: Directive): string {
   return input.joint ? jointOutput({ incoming, outgoing }, acked) : majorityOutput(incoming, acked)
 }
 
-function parseInput(directive: Directive): QuorumInput {
+function parseInput(directive: TestDirective): QuorumInput {
   const ids: number[] = []
   const otherIds: number[] = []
   const values: number[] = []

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { ConfChangeRun } from './confchange'
-import { type Directive, parseDirectives } from './datadriven'
+import { type TestDirective, parseDirectives } from './datadriven'
 import { InteractionRun } from './interaction'
 import { handleQuorum } from './quorum'
 
-export type Section = 'quorum' | 'confchange' | 'interaction'
+export type TestSection = 'quorum' | 'confchange' | 'interaction'
 
 interface Mismatch {
   readonly line: number
@@ -17,7 +17,7 @@ interface Mismatch {
 export interface FileReport {
   /** The file's path, relative to the replayed directory. */
   readonly file: string
-  readonly section: Section
+  readonly section: TestSection
   readonly total: number
   readonly passed: number
   readonly mismatches: readonly Mismatch[]
@@ -56,14 +56,14 @@ function replayFile(directory: string, path: string): FileReport {
 }
 
 /** Infers a file's section from its first command, so that the file's location doesn't matter. */
-function sectionOf(directives: readonly Directive[]): Section {
+function sectionOf(directives: readonly TestDirective[]): TestSection {
   const name = directives[0]?.name
   if (name === 'committed' || name === 'vote') return 'quorum'
   const changes = ['simple', 'enter-joint', 'leave-joint']
   return name !== undefined && changes.includes(name) ? 'confchange' : 'interaction'
 }
 
-function handlerOf(section: Section): (directive: Directive) => string {
+function handlerOf(section: TestSection): (directive: TestDirective) => string {
   if (section === 'quorum') return handleQuorum
   const run = section === 'confchange' ? new ConfChangeRun() : new InteractionRun()
   return (directive) => run.handle(directive)
@@ -73,7 +73,7 @@ function handlerOf(section: Section): (directive: Directive) => string {
  * Turns an exception in the Raft code into output, so that the report shows which directive caused
  * it.
  */
-function runCatching(handle: (directive: Directive) => string, directive: Directive): string {
+function runCatching(handle: (directive: TestDirective) => string, directive: TestDirective): string {
   try {
     return handle(directive)
   } catch (error) {

@@ -1,7 +1,7 @@
 // Every accepted difference between the real workers and the simulated ones, with its reason.
 // Those that begin with "Simplified" are also in `docs/reference/limits.md`.
 import { compare, type Recording } from './recording'
-import type { Script } from './script'
+import type { WorkerScript } from './script'
 
 /** Recorded texts, each with what it would be on v1.36 with a name server. */
 const rewordings: readonly (readonly [RegExp, string])[] = [
@@ -82,7 +82,7 @@ const accepted: readonly (readonly [RegExp, reason: string])[] = [
 /** Returns the differences between two recordings of a scenario that aren't accepted. */
 export function unacceptedDifferences(
   name: string,
-  script: Script,
+  script: WorkerScript,
   { real, simulated }: { readonly real: Recording; readonly simulated: Recording },
 ): string[] {
   const reworded = JSON.parse(JSON.stringify(real), (_, value) =>

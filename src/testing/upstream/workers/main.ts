@@ -14,13 +14,13 @@ import { playReal, type RealCluster } from './play-real'
 import { playSimulated } from './play-simulated'
 import { readRecording, summarize, writeRecording } from './recording'
 import { scripts } from './scenarios/all'
-import type { Script } from './script'
+import type { WorkerScript } from './script'
 
 const usage = `usage: npm run workers -- [SCENARIO…] [--seed N]
        npm run workers -- SCENARIO… --kubeconfig FILE --machines PROGRAM
 The scenarios are ${Object.keys(scripts).join(', ')}.`
 
-async function record(name: string, script: Script, cluster: RealCluster): Promise<void> {
+async function record(name: string, script: WorkerScript, cluster: RealCluster): Promise<void> {
   const observations = await playReal(name, script, cluster)
   const [info] = observations.flatMap((one) =>
     'object' in one && one.object.kind === 'Node' ? (one.object as Node).status.nodeInfo : [],
@@ -30,7 +30,7 @@ async function record(name: string, script: Script, cluster: RealCluster): Promi
 }
 
 /** Prints a scenario's timers and its differences that aren't accepted. Returns whether it has none. */
-function report(name: string, script: Script, seed: number): boolean {
+function report(name: string, script: WorkerScript, seed: number): boolean {
   const real = readRecording(name)
   const simulated = summarize(name, script, playSimulated(name, script, seed))
   const differences = unacceptedDifferences(name, script, { real, simulated })
@@ -54,7 +54,7 @@ async function main(args: readonly string[]): Promise<void> {
   if ((kubeconfig || machines) && !(kubeconfig && machines && positionals.length > 0))
     throw new UsageError('To record, give scenarios, --kubeconfig and --machines.')
   for (const name of positionals.length > 0 ? positionals : Object.keys(scripts)) {
-    const script = scripts[name] as Script
+    const script = scripts[name] as WorkerScript
     if (kubeconfig)
       await record(name, script, { kubeconfig: `${kubeconfig}`, machines: `${machines}` })
     if (!report(name, script, seed)) process.exitCode = 1

@@ -5,9 +5,9 @@ import { setTimeout } from 'node:timers/promises'
 import { resourcePath } from '#engine/api/object'
 import {
   faultyNode,
-  type Observation,
-  type Script,
-  type Step,
+  type WorkerObservation,
+  type WorkerScript,
+  type ScriptStep,
   stepText,
   watchedResources,
 } from './script'
@@ -25,10 +25,10 @@ const now = () => performance.now() / 1_000
 
 export async function playReal(
   name: string,
-  script: Script,
+  script: WorkerScript,
   cluster: RealCluster,
-): Promise<Observation[]> {
-  const observations: Observation[] = []
+): Promise<WorkerObservation[]> {
+  const observations: WorkerObservation[] = []
   const flags = ['--kubeconfig', cluster.kubeconfig]
   // This fails if the namespace exists, so that the clean-up deletes only what the scenario made.
   execFileSync('kubectl', [...flags, 'create', 'namespace', name])
@@ -61,7 +61,7 @@ export async function playReal(
 
 /** Returns a step's output. Lines with kubectl may fail, but the command for machines may not. */
 function run(
-  step: Step,
+  step: ScriptStep,
   namespace: string,
   { kubeconfig, machines }: RealCluster,
 ): Promise<string> {

@@ -4,8 +4,8 @@ import path from 'node:path'
 import { diffArrays } from 'diff'
 import { parse, stringify } from 'yaml'
 import { groupBy } from '#engine/std/group-by'
-import type { Observation, Script, Timer } from './script'
-import { type Line, timelineOf } from './timeline'
+import type { WorkerObservation, WorkerScript, TimerBounds } from './script'
+import { type TimelineLine, timelineOf } from './timeline'
 
 type BySubject = { readonly [subject: string]: readonly string[] }
 
@@ -34,12 +34,12 @@ export function writeRecording(name: string, recording: Recording, source: strin
 
 export function summarize(
   name: string,
-  script: Script,
-  observations: readonly Observation[],
+  script: WorkerScript,
+  observations: readonly WorkerObservation[],
 ): Recording {
   const lines = timelineOf(name, script, observations)
-  const distinct = (own: readonly Line[]) => [...new Set(own.map(({ text }) => text))]
-  const bySubject = (kind: Line['kind'], textsOf = distinct): BySubject => {
+  const distinct = (own: readonly TimelineLine[]) => [...new Set(own.map(({ text }) => text))]
+  const bySubject = (kind: TimelineLine['kind'], textsOf = distinct): BySubject => {
     const groups = groupBy(
       lines.filter((line) => line.kind === kind),
       ({ subject }) => subject,
@@ -56,22 +56,22 @@ export function summarize(
   }
 }
 
-function statesOf(lines: readonly Line[]): string[] {
+function statesOf(lines: readonly TimelineLine[]): string[] {
   const changes = lines.filter(({ text }, index) => text !== lines[index - 1]?.text)
   return changes.map(({ at, text }, index) =>
     (changes[index + 1]?.at ?? Infinity) - at < lastingSecondsMin ? `(${text})` : text,
   )
 }
 
-function measure(lines: readonly Line[], [from, to]: Timer): number | null {
-  const matches = (pattern: RegExp) => (line: Line) => pattern.test(`${line.subject} ${line.text}`)
+function measure(lines: readonly TimelineLine[], [from, to]: TimerBounds): number | null {
+  const matches = (pattern: RegExp) => (line: TimelineLine) => pattern.test(`${line.subject} ${line.text}`)
   const start = lines.find(matches(from))
   const end = start && lines.slice(lines.indexOf(start) + 1).find(matches(to))
   return start && end ? Math.round(end.at - start.at) : null
 }
 
 /** Returns one line for each difference, such as `pod/a: only real event: Normal Killing: …`. */
-export function compare(script: Script, real: Recording, simulated: Recording): string[] {
+export function compare(script: WorkerScript, real: Recording, simulated: Recording): string[] {
   const timers = Object.entries(script.timers ?? {}).flatMap(([what, [, , tolerance]]) => {
     const [a, b] = [real.timers[what] ?? NaN, simulated.timers[what] ?? NaN]
     return Math.abs(a - b) <= tolerance ? [] : `timer: ${what}: real ${a} s, simulated ${b} s`

@@ -4,9 +4,9 @@ import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
 import type { KubeObject } from '#engine/api/object'
 import { POD_PRINTER } from '#engine/api/tables/pod'
 import { containerStatusesOf } from '#engine/api/workloads/pod-containers'
-import { faultyNode, type Observation, type Script, stepText } from './script'
+import { faultyNode, type WorkerObservation, type WorkerScript, stepText } from './script'
 
-export interface Line {
+export interface TimelineLine {
   readonly at: number
   readonly kind: 'state' | 'event' | 'message' | 'output' | 'step'
   /** Such as `pod/web#2`, which is the second pod of the app `web`. */
@@ -14,7 +14,7 @@ export interface Line {
   readonly text: string
 }
 
-type ObjectLine = Omit<Line, 'at'>
+type ObjectLine = Omit<TimelineLine, 'at'>
 
 /** What two real clusters would also disagree on. */
 const masks: readonly (readonly [RegExp, string])[] = [
@@ -28,9 +28,9 @@ const masks: readonly (readonly [RegExp, string])[] = [
 
 export function timelineOf(
   namespace: string,
-  script: Script,
-  observations: readonly Observation[],
-): Line[] {
+  script: WorkerScript,
+  observations: readonly WorkerObservation[],
+): TimelineLine[] {
   const sorted = observations.toSorted((a, b) => a.at - b.at)
   const start = sorted.find((one) => 'step' in one)?.at ?? 0
   const pods = sorted.flatMap((one) =>
@@ -65,7 +65,7 @@ export function timelineOf(
 
   let questions = 0
   return sorted
-    .flatMap((one): Line[] => {
+    .flatMap((one): TimelineLine[] => {
       const at = one.at - start
       if ('object' in one)
         return linesOf(one.object, one.isDeleted).map((line) => ({ ...line, at }))

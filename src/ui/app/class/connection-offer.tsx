@@ -2,7 +2,7 @@ import { isFinal, type LinkStatus } from '#teaching/live-class/link'
 import { Button } from '../../base/controls/button'
 import { MessageRow } from '../../narrator/message-row'
 import { usePage } from '../../session/owners/contexts'
-import { type Message, Offer } from '../../session/view/offer'
+import { type NarratorMessage, Offer } from '../../session/view/offer'
 import { exitClass, teacherOf, useTeacher } from './teacher'
 
 const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
@@ -20,7 +20,7 @@ export function ConnectionOffer({ isInDialog = false }) {
   const problem = PROBLEMS[status]
   if (!problem) return null
   const exit = { label: 'Exit class', run: () => exitClass(page) }
-  const actions: { readonly [status in LinkStatus]?: Message['action'] } = {
+  const actions: { readonly [status in LinkStatus]?: NarratorMessage['action'] } = {
     version: { label: 'Reload', run: () => location.reload() },
     replaced: { label: 'Use this tab', run: () => teacherOf(page).connect() },
     credentials: exit,
@@ -29,7 +29,7 @@ export function ConnectionOffer({ isInDialog = false }) {
   const action = actions[status]
   const content = <Button onClick={exit.run}>{exit.label}</Button>
   const rows = isFinal(status) && action !== exit ? { count: 1, content } : undefined
-  const message: Message = {
+  const message: NarratorMessage = {
     id: 'class-status',
     rank: 'task',
     tone: 'warn',

@@ -1,6 +1,6 @@
 // The file with which the teacher brings the class to a lesson's step or to a cluster.
 
-import { type Input, isSpeed, stepBegunBy } from '#engine/lab/runs/run'
+import { type RunInput, isSpeed, stepBegunBy } from '#engine/lab/runs/run'
 import { isPlainObject } from '#engine/std/plain-object'
 import { type ClassRules, parseRules } from '#teaching/lessons/exam/class-rules'
 import { parseJson } from '#teaching/live-class/messages'
@@ -137,7 +137,7 @@ async function keepRun(id: string | undefined): Promise<void> {
 }
 
 /** The inputs before a lesson's first step belong to its `Start`. */
-function hasOwnInput(inputs: readonly Input[]): boolean {
+function hasOwnInput(inputs: readonly RunInput[]): boolean {
   const own = inputs.slice(inputs.findIndex(stepBegunBy) + 1)
   return own.some((input) => !isSpeed(input) && !stepBegunBy(input))
 }

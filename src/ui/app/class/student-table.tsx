@@ -3,34 +3,34 @@ import { Check, Hand, type LucideIcon, TriangleAlert, WifiOff } from 'lucide-rea
 import { memo, useCallback, useRef, useState } from 'react'
 import {
   byUrgency,
-  type Condition,
+  type RoomCondition,
   conditionOf,
   labelOf,
   type Room,
 } from '#teaching/live-class/room'
-import type { Place, Student } from '#teaching/live-class/state'
+import type { StudentPlace, Student } from '#teaching/live-class/state'
 import { Button } from '../../base/controls/button'
 import type { RowAction } from './private-channel'
 
-const BADGES: { readonly [condition in Condition]?: readonly [string, string, LucideIcon] } = {
+const BADGES: { readonly [condition in RoomCondition]?: readonly [string, string, LucideIcon] } = {
   needsHelp: ['Needs help', 'tone-red', Hand],
   stuck: ['Stuck', 'tone-amber', TriangleAlert],
   offline: ['Offline', 'tone-grey', WifiOff],
 }
 
-const placeText = ({ lesson, step, stepCount }: Place): string =>
+const placeText = ({ lesson, step, stepCount }: StudentPlace): string =>
   stepCount > 1 ? `Step ${step + 1} · ${lesson.title}` : lesson.title
 
-function goalsText({ phase, goalsMet, goalCount }: Place): string {
+function goalsText({ phase, goalsMet, goalCount }: StudentPlace): string {
   if (phase === 'rules') return 'Not started'
   if (phase === 'question') return 'Predicting'
   return phase === 'doing' && goalCount > 0 ? `${goalsMet} of ${goalCount}` : ''
 }
 
-const hintsText = ({ hints, isSolutionShown }: Place): string =>
+const hintsText = ({ hints, isSolutionShown }: StudentPlace): string =>
   isSolutionShown ? 'Solution' : String(hints)
 
-const timeText = ({ seconds }: Place): string =>
+const timeText = ({ seconds }: StudentPlace): string =>
   seconds < 60 ? '< 1 min' : `${Math.floor(seconds / 60)} min`
 
 interface Props {

@@ -3,7 +3,7 @@
 import { plainText } from '#teaching/lessons/format/plain-text'
 import { SENTENCE_LENGTH_MAX, TITLE_LENGTH_MAX } from '#teaching/live-class/limits'
 import { JOIN_PATH } from '#teaching/live-class/messages'
-import { clip, type LessonName, type Place } from '#teaching/live-class/state'
+import { clip, type LessonName, type StudentPlace } from '#teaching/live-class/state'
 import type { StudentClient } from '#teaching/live-class/student-client'
 import { deliverProgress } from '../../base/modes/carried-progress'
 import { findMembership } from '../../base/modes/class-members'
@@ -83,7 +83,7 @@ function secondsOnStep(client: StudentClient, open: OpenLesson): number {
   return SECONDS_STEP * Math.floor(seconds / SECONDS_STEP)
 }
 
-function placeOf(open: OpenLesson, seconds: number): Place {
+function placeOf(open: OpenLesson, seconds: number): StudentPlace {
   const { lesson, status } = open
   const isAtRules = lesson.exam && !progressIn(open.session.page, open.source.id).sitting
   const phase = isAtRules ? 'rules' : phaseOf(open)

@@ -2,7 +2,7 @@
 
 import { isPlainObject } from '#engine/std/plain-object'
 import { parseJson } from '#teaching/live-class/messages'
-import type { Destination, Poll } from '#teaching/live-class/state'
+import type { ClassDestination, Poll } from '#teaching/live-class/state'
 import { teacherSecret } from '../../base/modes/class-secret'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
@@ -19,7 +19,7 @@ export interface VotedAction {
 }
 
 interface Brought {
-  readonly destination: Destination
+  readonly destination: ClassDestination
   readonly text: string
 }
 

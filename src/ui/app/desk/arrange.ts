@@ -9,9 +9,9 @@
 
 import { cutBottom, cutLeft, type Rect } from '../../base/rect'
 import { SMALL_WIDTH } from '../../base/window-width'
-import { type Column, isDouble, planColumn, terminalWidthInColumn } from './column'
+import { type ColumnLayout, isDouble, planColumn, terminalWidthInColumn } from './column'
 import type { DeskInput } from './input'
-import { planRow, type Row } from './row'
+import { planRow, type RowLayout } from './row'
 import * as sizes from './sizes'
 import { PICTURE_MIN, TERMINAL_HEIGHT, terminalWidthMin } from './sizes'
 
@@ -21,8 +21,8 @@ type Places = PanelPlaces & { readonly stage: Rect }
 export interface Desk {
   readonly places: Places
   /** The side column and the terminal's row, whose edges the user can drag. */
-  readonly column?: (Rect & Column) | undefined
-  readonly row?: (Rect & Row) | undefined
+  readonly column?: (Rect & ColumnLayout) | undefined
+  readonly row?: (Rect & RowLayout) | undefined
   /** The instructions' width beside the editor. Undefined if the two share one column. */
   readonly textWidth?: number | undefined
   /** The height that a slide or the transcript has to leave. It doesn't depend on `height`. */
@@ -173,12 +173,12 @@ const fitsBoth = ({ typeScale }: DeskInput, row: Rect): boolean =>
 const wholeDesk = ({ width, height }: DeskInput): Rect => ({ x: 0, y: 0, width, height })
 
 /** The height at which the picture keeps its area, once the column has yielded all that it can. */
-function stageHeightMin({ width, stageBarsHeight }: DeskInput, column: Column | undefined): number {
+function stageHeightMin({ width, stageBarsHeight }: DeskInput, column: ColumnLayout | undefined): number {
   const pictureHeight = PICTURE_MIN.area / (width - (column?.yieldMin ?? 0))
   return Math.ceil(Math.max(PICTURE_MIN.height, pictureHeight)) + Math.ceil(stageBarsHeight)
 }
 
-function textWidthOf(input: DeskInput, column: Column | undefined): number | undefined {
+function textWidthOf(input: DeskInput, column: ColumnLayout | undefined): number | undefined {
   if (!column || !isDouble(input)) return undefined
   const usual = sizes.wantedWidth('workshop', input.width, {})
   return Math.min(usual, column.width - sizes.EDITOR_WIDTH_MIN)

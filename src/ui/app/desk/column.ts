@@ -8,13 +8,13 @@ import {
   PICTURE_MIN,
   STAGE_MIN,
   terminalWidthMin,
-  type Work,
+  type WorkPanel,
   wantedWidth,
 } from './sizes'
 
-export interface Column {
+export interface ColumnLayout {
   readonly width: number
-  readonly work: Work
+  readonly work: WorkPanel
   /** Names this window and set of panels. A width that was dragged for another yields to the stage. */
   readonly key: string
   /** The least width to which the user can drag the column, and to which the stage can push it. */
@@ -31,7 +31,7 @@ export function isDouble({ width, typeScale, text, file, shows }: DeskInput): bo
 }
 
 /** `terminalWidth` is the width that the terminal needs in the column, or 0 if it isn't there. */
-export function planColumn(input: DeskInput, stageHeight: number, terminalWidth = 0): Column {
+export function planColumn(input: DeskInput, stageHeight: number, terminalWidth = 0): ColumnLayout {
   const { width, typeScale, own } = input
   const work = workOf(input, terminalWidth > 0)
   const key = `${width} ${work}${input.open.includes('terminal') ? ' terminal' : ''}`
@@ -50,7 +50,7 @@ export function terminalWidthInColumn(input: DeskInput): number {
   return Math.min(terminalWidthMin(input.typeScale), input.width - PICTURE_MIN.width)
 }
 
-function workOf(input: DeskInput, hasTerminal: boolean): Work {
+function workOf(input: DeskInput, hasTerminal: boolean): WorkPanel {
   const { typeScale, text, file } = input
   if (typeScale > 1 && text !== 'review') return 'presenter'
   if (isDouble(input)) return file === 'script' ? 'scripting' : 'writing'

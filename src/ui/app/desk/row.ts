@@ -11,13 +11,13 @@ import {
   WINDOW_MIN,
 } from './sizes'
 
-export interface Row {
+export interface RowLayout {
   readonly height: number
   /** Names this window and what is above the row. A height that was dragged for another yields. */
   readonly key: string
 }
 
-export function planRow(input: DeskInput, above: 'stage' | 'tabs'): Row {
+export function planRow(input: DeskInput, above: 'stage' | 'tabs'): RowLayout {
   const { width, height, windowHeight, typeScale, own, isBrowserEnlarged } = input
   const key = `${width}x${windowHeight} ${above}${typeScale > 1 ? ' presenter' : ''}`
   const use = isBrowserEnlarged ? 'fullScreen' : input.terminalUse

@@ -39,7 +39,7 @@ const COLUMN_WIDTHS = {
   scripting: [860, 0.58, 1220],
 } as const
 
-export type Work = keyof typeof COLUMN_WIDTHS
+export type WorkPanel = keyof typeof COLUMN_WIDTHS
 
 export const OWN_SIZES = [
   'manifestWidth',
@@ -59,9 +59,9 @@ export const terminalWidthMin = (typeScale: number): number =>
   Math.ceil(TERMINAL_WIDTH_MIN[typeScale > 1 ? 'presenter' : 'normal'] * typeScale)
 
 /** The user's own width for this work, or else the default. */
-export function wantedWidth(work: Work, windowWidth: number, own: OwnSizes): number {
+export function wantedWidth(work: WorkPanel, windowWidth: number, own: OwnSizes): number {
   const [min, share, max] = COLUMN_WIDTHS[work]
-  const fallbacks: { readonly [work in Work]?: number | undefined } = {
+  const fallbacks: { readonly [work in WorkPanel]?: number | undefined } = {
     manifest: own.manifestWidth,
     details: own.inspectorWidth ?? own.manifestWidth,
     workshop: own.panelWidths?.lesson,
@@ -70,7 +70,7 @@ export function wantedWidth(work: Work, windowWidth: number, own: OwnSizes): num
   return stored ?? clamp(min, share * windowWidth, max)
 }
 
-export const withWidth = (own: OwnSizes, work: Work, width: number): OwnSizes =>
+export const withWidth = (own: OwnSizes, work: WorkPanel, width: number): OwnSizes =>
   work === 'manifest'
     ? { manifestWidth: width }
     : { panelWidths: { ...own.panelWidths, [work]: width } }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { closeConnectionTest } from '../../commands/connection-test'
 import type { Session } from '../../session/owners/session'
-import type { Source } from '../../session/sources/derive'
+import type { DataSource } from '../../session/sources/derive'
 import { storyStore } from '../../session/teaching/story-state'
 import type { Tool } from '../../session/view/panel-order'
 import { select, uiStore } from '../../session/view/ui-state'
@@ -16,7 +16,7 @@ interface ToolRow {
   readonly id: Tool
   readonly label: string
   /** What `isOpen` reads. */
-  source(session: Session): Source
+  source(session: Session): DataSource
   isOpen(session: Session): boolean
   close?(session: Session): void
   render(session: Session): ReactNode

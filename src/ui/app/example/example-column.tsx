@@ -4,7 +4,7 @@ import { IconButton } from '../../base/controls/icon-button'
 import { copyLink } from '../../base/sharing/copy-link'
 import { provideVersion } from '../../editor/tabs/example-tabs'
 import { ExamplePanel } from '../../lessons/example/example-panel'
-import { filesAt, type Row } from '../../lessons/example/excerpt'
+import { filesAt, type ExcerptRow } from '../../lessons/example/excerpt'
 import { encodeLessonHash } from '../../lessons/homework/lesson-link'
 import { playbackStore } from '../../lessons/playback/lesson-playback'
 import { hasRun } from '../../lessons/presenter/slides'
@@ -54,7 +54,7 @@ export default function ExampleColumn({ isBrief }: { readonly isBrief: boolean }
       </div>
     )
   }
-  const edit = ({ file: name, number = 1 }: Row) => {
+  const edit = ({ file: name, number = 1 }: ExcerptRow) => {
     const moment = { step: open.status.step, hasRun: hasRun(open) }
     const file = filesAt(open.lesson, moment).find((one) => one.name === name)
     if (!file || !provideVersion(page, name, file.text, number)) return

@@ -5,7 +5,7 @@ import { Engine } from '#hosts/worker/engine'
 import { usedDefinitions, withSecondApply } from '#manifest/parse/new-definitions'
 import { parseManifest } from '#manifest/parse/parse-manifest'
 import { examples } from '#teaching/lessons/examples/catalog'
-import { User } from '../../../testing/stored/user'
+import { SimulatedUser } from '../../../testing/stored/user'
 import { LINK_MAX } from '../../base/sharing/packed-text'
 import { startProgram } from '../../commands/kubectl'
 import { runStartFrom } from '../../runs/run-files'
@@ -76,7 +76,7 @@ describe('a shared link', () => {
 
 it('fits ten revisions of a new chart into a link, and restores their Secrets exactly', async () => {
   const session = await startSession({ spec: { ...defaultSpec, masters: 1, workers: 1 } })
-  const user = new User(session)
+  const user = new SimulatedUser(session)
   await user.output('helm create shop; helm install shop ./shop')
   for (let revision = 2; revision <= 10; revision++) {
     await user.output(`helm upgrade shop ./shop --set podLabels.revision=r${revision}`)

@@ -5,7 +5,7 @@ import { type Folder, isMarkdown, readFolder } from '#teaching/workshops/format/
 import { percentDecoded } from '#teaching/workshops/format/links'
 import type { WorkshopFiles } from '#teaching/workshops/format/workshop'
 import { listFileSet } from '../../editor/app/file-set'
-import type { Progress } from '../../editor/app/opening'
+import type { OpeningProgress } from '../../editor/app/opening'
 import { withProgress } from '../../editor/app/progress'
 import { downloadFile } from '../../editor/files/download-file'
 import { parseRepositoryUrl } from '../../editor/files/github'
@@ -48,7 +48,7 @@ export async function openWorkshop(
     return notify(page, 'Finish the exam first. Then open the workshop.')
   const { url: given, isLinked = false } = 'url' in source ? source : { url: undefined }
   const url = given?.includes('/') ? given : given && percentDecoded(given)
-  const open = async (folder: Folder, progress: Progress) => {
+  const open = async (folder: Folder, progress: OpeningProgress) => {
     progress.begin('Reading the files…')
     const files = await readFiles(folder)
     progress.signal.throwIfAborted()

@@ -1,6 +1,6 @@
 // Shows why the page is waiting. It is plain DOM with its own styles, because the files that it
 // waits for may be React's or the page's styles.
-import { currentOutage, type Outage, subscribeToOutage } from '#page-loader/outage'
+import { currentOutage, type DownloadOutage, subscribeToOutage } from '#page-loader/outage'
 import { packagedLesson } from '../modes/scorm-mode'
 
 const WAITING = 'Waiting for the network. Kubarium continues when the connection is back.'
@@ -19,7 +19,7 @@ const noticeStyle = `position:relative;z-index:2147483647;flex:none;display:flex
 type Host = keyof typeof GONE
 
 export const outageText = (
-  outage: Outage,
+  outage: DownloadOutage,
   host: Host = packagedLesson() ? 'package' : 'page',
 ): string => (outage === 'gone' ? GONE[host] : WAITING)
 
@@ -46,7 +46,7 @@ export function showOutages(host: Host): void {
     textContent: 'Reload',
     onclick: () => location.reload(),
   })
-  const show = (outage: Outage | undefined) => {
+  const show = (outage: DownloadOutage | undefined) => {
     // `page-guard.js` may have replaced the page with the same message.
     const isReplaced = document.body.matches('[role="alert"]')
     if (!outage || isReplaced || hasNarrator()) return notice.remove()

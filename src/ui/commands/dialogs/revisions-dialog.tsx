@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { useSession } from '../../session/owners/contexts'
-import { type Revision, readRevisions, rollBack } from '../workloads/rollout'
+import { type TemplateRevision, readRevisions, rollBack } from '../workloads/rollout'
 import { shownName, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
@@ -11,7 +11,7 @@ import { PromptDialog } from './prompt-dialog'
  */
 export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
   const session = useSession()
-  const [revisions, setRevisions] = useState<readonly Revision[]>()
+  const [revisions, setRevisions] = useState<readonly TemplateRevision[]>()
   const [selected, setSelected] = useState<number>()
   useEffect(() => {
     let isStale = false
@@ -59,7 +59,7 @@ export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
 }
 
 interface RevisionRowProps {
-  readonly revision: Revision
+  readonly revision: TemplateRevision
   readonly isCurrent: boolean
   readonly isPrevious: boolean
 }

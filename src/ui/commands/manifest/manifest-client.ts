@@ -11,8 +11,8 @@ import type {
   ManifestResults,
   ReviewedDocument,
   TriedPlan,
-  WriteRequest,
-  WriteResult,
+  TextWriteRequest,
+  TextWriteResult,
 } from '#manifest/protocol'
 import type { FormatResult } from '#manifest/write/format-manifest'
 import { startWorker } from '#page-loader/workers'
@@ -77,7 +77,7 @@ export class ManifestClient {
   }
 
   /** Writes a plan into a text. */
-  write(request: WriteRequest): Promise<WriteResult> {
+  write(request: TextWriteRequest): Promise<TextWriteResult> {
     return this.#send<'write'>({ type: 'write', request })
   }
 

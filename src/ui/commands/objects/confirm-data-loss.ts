@@ -1,7 +1,7 @@
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
 import { actionDialogStore, type DeletionQuestion } from '../dialog-state'
-import { dataLossOf, type Operation } from './data-loss'
+import { dataLossOf, type ButtonOperation } from './data-loss'
 
 /** `harmless` means that the operation destroys no data. */
 export type Consent = 'harmless' | 'confirmed' | 'declined'
@@ -14,7 +14,7 @@ export const APPLY_QUESTION = { title: 'Apply, and delete data?', submitLabel: '
  */
 export async function confirmDataLoss(
   session: Session,
-  operation: Operation,
+  operation: ButtonOperation,
   question: Omit<DeletionQuestion, 'losses'>,
 ): Promise<Consent> {
   if (!supports(session, 'directWrites')) return 'harmless'
@@ -27,7 +27,7 @@ export async function confirmDataLoss(
 }
 
 /** Returns false if an Undo would destroy data, and the user declines. */
-export async function confirmUndo(session: Session, operation: Operation): Promise<boolean> {
+export async function confirmUndo(session: Session, operation: ButtonOperation): Promise<boolean> {
   const question = { title: 'Undo, and delete data?', submitLabel: 'Undo and delete' }
   return (await confirmDataLoss(session, operation, question)) !== 'declined'
 }

@@ -14,7 +14,7 @@ import { pathOf } from '../../session/objects/object-path'
 import { contentsOf, countByKind, deletedWith, formatKindCount } from './dependents'
 
 /** What a button is about to do to the cluster's objects. */
-export interface Operation {
+export interface ButtonOperation {
   /** The objects to delete. Only their kinds, namespaces and names are read. */
   readonly deleted?: readonly KubeObject[]
   /** The objects to create or change, as they will be afterwards. */
@@ -25,7 +25,7 @@ export interface Operation {
  * Returns sentences that say whose data an operation destroys. Empty if it destroys none. The files in
  * an `emptyDir` or an ephemeral volume don't count, because they are meant to end with their pod.
  */
-export function dataLossOf(cluster: ClusterStore, operation: Operation): readonly string[] {
+export function dataLossOf(cluster: ClusterStore, operation: ButtonOperation): readonly string[] {
   const { deleted = [], written = [] } = operation
   return [
     ...deletionLosses(cluster, deleted),

@@ -6,10 +6,10 @@ import { definitionIn } from '#manifest/parse/new-definitions'
 import { kindOfPlural } from '../../session/objects/object-path'
 import { type ProgramExit, parseStderr } from '../program'
 import { isSecret, withWrittenValues } from './secrets'
-import type { Write } from './write'
+import type { ReviewedWrite } from './write'
 
 /** What a write would do to one object. */
-export interface Change extends Pick<ObjectOutcome, 'index' | 'operation' | 'before' | 'after'> {
+export interface DryRunChange extends Pick<ObjectOutcome, 'index' | 'operation' | 'before' | 'after'> {
   /** The object's kind and name: `Deployment web`. */
   readonly title: string
   /** Empty for a cluster-scoped object, or if the kind is unknown. */
@@ -20,8 +20,8 @@ export interface Change extends Pick<ObjectOutcome, 'index' | 'operation' | 'bef
   readonly waitsFor?: string
 }
 
-export interface DryRun {
-  readonly changes: readonly Change[]
+export interface DryRunResult {
+  readonly changes: readonly DryRunChange[]
   /** The warnings of kubectl and of the API server's admission. */
   readonly warnings: readonly string[]
   /** kubectl's error, if it isn't about one object. */
@@ -33,10 +33,10 @@ export interface DryRun {
 const QUOTED_PATCH = /^ ?"" is invalid: patch: Invalid value: "(?:[^"\\]|\\.)*": /
 
 export function interpretDryRun(
-  write: Write,
+  write: ReviewedWrite,
   outcomes: readonly ObjectOutcome[],
   { code, stderr }: ProgramExit,
-): DryRun {
+): DryRunResult {
   const { warnings, error } = parseStderr(stderr)
   const changes = outcomes
     .toSorted((a, b) => a.index - b.index)
@@ -57,10 +57,10 @@ export function interpretDryRun(
 
 /** Undefined for an object that `--ignore-not-found` skips. */
 function changeOf(
-  write: Write,
+  write: ReviewedWrite,
   outcome: ObjectOutcome,
   all: readonly ObjectOutcome[],
-): Change | undefined {
+): DryRunChange | undefined {
   const { index, path = '', operation, before, failure } = outcome
   if (failure?.reason === 'NotFound' && write.args.includes('--ignore-not-found')) return undefined
   const isApply = write.args[0] === 'apply'
@@ -88,7 +88,7 @@ function changeOf(
 
 /** The Namespace or CRD whose absence failed an object's dry run, if the manifest creates it in time. */
 function prerequisiteOf(
-  { manifest }: Write,
+  { manifest }: ReviewedWrite,
   { index, failure }: ObjectOutcome,
   all: readonly ObjectOutcome[],
 ): string | undefined {

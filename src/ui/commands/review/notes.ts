@@ -4,7 +4,7 @@ import type { Attachment } from '#engine/lab/host/attachment'
 import { formatList } from '../../base/words'
 import { originOf } from '../objects/object-text'
 import { isClusterScoped, namedNamespace } from './steps'
-import type { Write } from './write'
+import type { ReviewedWrite } from './write'
 
 export interface ReviewNote {
   readonly tone: 'note' | 'warning'
@@ -19,7 +19,7 @@ const FLAG_NOTES: readonly (readonly [verb: string, flag: string, note: string])
   ['delete', '--force', 'The pod is removed at once, but its containers may keep running.'],
 ]
 
-export function notesOf({ args, manifest }: Write, attachment: Attachment): readonly ReviewNote[] {
+export function notesOf({ args, manifest }: ReviewedWrite, attachment: Attachment): readonly ReviewNote[] {
   const flagNotes = FLAG_NOTES.filter(([verb, flag]) => args[0] === verb && args.includes(flag))
   const notes = flagNotes.map(([, , text]): ReviewNote => ({ tone: 'warning', text }))
   if (!manifest) return notes

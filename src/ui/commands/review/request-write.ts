@@ -4,7 +4,7 @@ import type { KubeObject } from '#engine/api/object'
 import { mergeDiff } from '#engine/api/patch/strategic-diff'
 import type { ApiRequest } from '#engine/client/request'
 import { objectArgs } from '../objects/object-args'
-import type { Write } from './write'
+import type { ReviewedWrite } from './write'
 
 const PATCH_TYPES: { readonly [contentType: string]: string } = {
   'application/json-patch+json': 'json',
@@ -18,7 +18,7 @@ const PATCH_TYPES: { readonly [contentType: string]: string } = {
 export function writeOf(
   { method, path, contentType = '', body }: ApiRequest,
   base: KubeObject | undefined,
-): Write | undefined {
+): ReviewedWrite | undefined {
   const patchArgs = (type: string, patch: unknown) => [
     'patch',
     ...objectArgs(path, true),

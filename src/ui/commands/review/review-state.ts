@@ -1,5 +1,5 @@
 import { sessionStore } from '../../session/owners/stores'
-import type { DryRun } from './dry-run'
+import type { DryRunResult } from './dry-run'
 import type { ReviewNote } from './notes'
 
 /** A write to a real cluster that waits for the user's decision. */
@@ -12,7 +12,7 @@ export interface Review {
   /** Why the write is neither dry-run nor offered to copy. Undefined while the checks run. */
   readonly problems?: readonly string[]
   /** Undefined until the dry run has ended, and always in read-only mode. */
-  readonly dryRun?: DryRun
+  readonly dryRun?: DryRunResult
   /** Runs the write. Does nothing unless the dry run is confirmable. */
   confirm(): void
   cancel(): void

@@ -17,7 +17,7 @@ import {
   scriptOf,
   stepsOf,
 } from './steps'
-import type { Write } from './write'
+import type { ReviewedWrite } from './write'
 
 interface RunOptions extends ProgramCallbacks {
   readonly signal: AbortSignal
@@ -35,7 +35,7 @@ const STDIN = 'STDIN'
  */
 export async function reviewAndRun(
   session: Session,
-  write: Write,
+  write: ReviewedWrite,
   options: RunOptions,
 ): Promise<ProgramExit> {
   const { attachment } = session
@@ -53,7 +53,7 @@ export async function reviewAndRun(
 }
 
 interface Plan {
-  readonly write: Write
+  readonly write: ReviewedWrite
   readonly steps: readonly ReviewedCommand[]
   readonly attachment: Attachment
 }
@@ -100,7 +100,7 @@ function review(session: Session, plan: Plan, options: RunOptions): Promise<bool
   })
 }
 
-function verbOf({ args: [command = '', next = ''] }: Write): string {
+function verbOf({ args: [command = '', next = ''] }: ReviewedWrite): string {
   if (command === 'create' && next.endsWith('/eviction')) return 'evict'
   return command === 'rollout' || command === 'set' ? `${command} ${next}` : command
 }

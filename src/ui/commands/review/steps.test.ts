@@ -6,7 +6,7 @@ import { objectArgs } from '../objects/object-args'
 import { interpretDryRun } from './dry-run'
 import { notesOf } from './notes'
 import { hasControlCharacters, scriptOf, stepsOf } from './steps'
-import type { Write } from './write'
+import type { ReviewedWrite } from './write'
 
 const attachment = {
   context: 'my prod',
@@ -16,7 +16,7 @@ const attachment = {
   allowsWrites: true,
 }
 
-function apply(...documents: readonly string[]): Write {
+function apply(...documents: readonly string[]): ReviewedWrite {
   const text = documents.join('\n---\n')
   const manifest = { text, objects: parseManifest(text).documents, newDefinitions: [] }
   return { args: ['apply', '-f', '-'], manifest }

@@ -4,7 +4,7 @@ import type { KubeObject } from '#engine/api/object'
 import type { Attachment } from '#engine/lab/host/attachment'
 import { formatCommandLine } from '#engine/std/command-line'
 import { customKindFor, pluralOf } from '../../session/objects/object-path'
-import type { ManifestObject, Write } from './write'
+import type { ReviewedObject, ReviewedWrite } from './write'
 
 /** One kubectl command of a write. */
 export interface ReviewedCommand {
@@ -44,7 +44,7 @@ interface DocumentGroup {
  * each run of documents with the same namespace. Only a List that spans namespaces gets no `-n`.
  */
 export function stepsOf(
-  { args, manifest, stdin }: Write,
+  { args, manifest, stdin }: ReviewedWrite,
   defaultNamespace: string,
 ): readonly ReviewedCommand[] {
   if (!manifest) return [{ args, stdin, firstIndex: 0 }]
@@ -60,7 +60,7 @@ export function stepsOf(
 }
 
 function groupByNamespace(
-  objects: readonly ManifestObject[],
+  objects: readonly ReviewedObject[],
   defaultNamespace: string,
 ): readonly DocumentGroup[] {
   const groups: DocumentGroup[] = []

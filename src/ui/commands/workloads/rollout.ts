@@ -80,7 +80,7 @@ export async function setPaused(
 const CHANGE_CAUSE = 'kubernetes.io/change-cause'
 
 /** A revision of a workload's pod template, to which the user can roll back. */
-export interface Revision {
+export interface TemplateRevision {
   readonly number: number
   /** The name of the ReplicaSet or ControllerRevision that holds the revision. */
   readonly object: string
@@ -88,7 +88,7 @@ export interface Revision {
   readonly cause?: string
 }
 
-interface RevisionWithTemplate extends Revision {
+interface RevisionWithTemplate extends TemplateRevision {
   /** The revision's pod template, without `pod-template-hash` or the `$patch` directive. */
   readonly template: unknown
 }

@@ -14,7 +14,7 @@ import { perSession } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { inNamespace, kubectl } from '../kubectl'
 import { confirmDataLoss, confirmUndo } from '../objects/confirm-data-loss'
-import type { Operation } from '../objects/data-loss'
+import type { ButtonOperation } from '../objects/data-loss'
 import { DATA_IS_GONE, type Irreversibility, notifyDone, undoHistoryStore } from '../undo-history'
 import { objectOf, replicasOf, type Workload } from './workload'
 
@@ -125,7 +125,7 @@ async function confirmAndWrite(
   return { value, final: consent === 'confirmed' ? { why: DATA_IS_GONE, before } : undefined }
 }
 
-function operationOf({ cluster }: Session, { object, field }: Count, value: number): Operation {
+function operationOf({ cluster }: Session, { object, field }: Count, value: number): ButtonOperation {
   const live: KubeObject & { readonly spec?: object } = findListed(cluster, object) ?? object
   return { written: [{ ...live, spec: { ...live.spec, [field]: value } } as KubeObject] }
 }

@@ -12,7 +12,7 @@ import { enqueue, queueOf } from '../edits/replace-text'
 import { shownEditorStore } from '../shown-editor'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { actionsOf, cursorActions } from './menu-actions'
-import { appOf, type ReadFile, readFile } from './read-file'
+import { appOf, type ParsedFile, readFile } from './read-file'
 import {
   acceptedPlan,
   checkParses,
@@ -54,7 +54,7 @@ export default function AddMenu({ request }: { readonly request: AddMenuRequest 
 }
 
 /** The worker loads the API server's rules and runs its code once while the user reads the menu. */
-function warmUpWriter(session: Session, file: ReadFile): void {
+function warmUpWriter(session: Session, file: ParsedFile): void {
   const plan = offersFor(file.app)[0]!.plan()
   const trying = queueOf(session.page).client.tryPlan(file.app, plan)
   // The real addition reports a worker that can't start.

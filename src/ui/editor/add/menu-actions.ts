@@ -5,7 +5,7 @@ import { groupBy } from '#engine/std/group-by'
 import type { Offer } from '#manifest/additions/addition'
 import { hasOffers, offersFor } from '#manifest/additions/offers'
 import type { MenuAction } from '../../commands/action-popover'
-import type { ReadFile } from './read-file'
+import type { ParsedFile } from './read-file'
 
 type Section = MenuAction['section']
 type Run = (offer: Offer) => void
@@ -42,7 +42,7 @@ export function actionsOf(offers: readonly Offer[], section: Section, run: Run):
  * Returns the index of the object at a line. If that has no offers, it is the workload that uses it, or
  * else the nearest object with offers.
  */
-function targetAt({ app, drafts }: ReadFile, line: number): number | undefined {
+function targetAt({ app, drafts }: ParsedFile, line: number): number | undefined {
   const own = drafts.findLastIndex(({ lines }) => lines!.first <= line)
   const { kind, metadata } = app.file[own] ?? {}
   const usesOwn = (index: number) =>
@@ -55,7 +55,7 @@ function targetAt({ app, drafts }: ReadFile, line: number): number | undefined {
 }
 
 /** The additions for the object at the cursor, then for the file's other objects, then new objects. */
-export function cursorActions(file: ReadFile, line: number, run: Run): readonly MenuAction[] {
+export function cursorActions(file: ParsedFile, line: number, run: Run): readonly MenuAction[] {
   const { app } = file
   const target = targetAt(file, line)
   const fileSection = { heading: 'Add to the file' }

@@ -6,7 +6,7 @@ import type { Session } from '../../session/owners/session'
 import { isAddOffered } from '../../session/work/add-menu'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { textKind } from '../text/text-kind'
-import { manifestTabs, type ReadFile, readFile } from './read-file'
+import { manifestTabs, type ParsedFile, readFile } from './read-file'
 import { writeAddition } from './write-addition'
 
 /** The palette has the additions of this many objects. The menu Add has those of all. */
@@ -19,7 +19,7 @@ export async function additionActions(session: Session): Promise<readonly PageAc
   const isManifest = textKind(active) === 'manifest'
   const tabs = new Set([...(isManifest ? [active] : []), ...manifestTabs(session)])
   const files = await Promise.all([...tabs].map((tab) => readFile(session, tab)))
-  const toAction = (file: ReadFile, offer: Offer, target?: KubeObject): PageAction => {
+  const toAction = (file: ParsedFile, offer: Offer, target?: KubeObject): PageAction => {
     const { id, variant = '', label, term, submenu = '', kindNames, disabled } = offer
     const name = target?.metadata.name
     const title = target ? `${target.kind} ${name}` : file.name

@@ -33,7 +33,7 @@ interface Parsed {
   readonly error: ManifestError | undefined
 }
 
-export interface ReadFile extends NamedText, Parsed {
+export interface ParsedFile extends NamedText, Parsed {
   /** `app.file` has the objects of `drafts`. */
   readonly app: App
 }
@@ -64,7 +64,7 @@ async function parse(session: Session, { name, text }: NamedText): Promise<Parse
 export const manifestTabs = ({ page }: Session): readonly Tab[] =>
   fileTabs(page).filter((tab) => textKind(tab) === 'manifest' && (hasUserContent(tab) || tab.app))
 
-export async function readFile(session: Session, { name, text }: NamedText): Promise<ReadFile> {
+export async function readFile(session: Session, { name, text }: NamedText): Promise<ParsedFile> {
   reflectOtherKinds(session)
   const tabs = manifestTabs(session).filter((tab) => tab.name !== name)
   const [own, ...others] = await Promise.all(

@@ -17,11 +17,11 @@ import { enqueue, queueOf, replaceText } from '../edits/replace-text'
 import { findTab, tabsStore, tabWithId } from '../tabs/tabs'
 import { rangeOfLine } from '../text/text-editor'
 import { addedLinesStore } from './added-state'
-import type { ReadFile } from './read-file'
+import type { ParsedFile } from './read-file'
 import { undoAddition } from './undo-addition'
 
 /** Returns false, after a notice, if the file can't be read. */
-export function checkParses(session: Session, { name, error }: ReadFile): boolean {
+export function checkParses(session: Session, { name, error }: ParsedFile): boolean {
   if (!error) return true
   const line = error.range?.startLine
   const advice = line ? `Repair line ${line} of ${name} first.` : `Nothing was added to ${name}.`
@@ -61,7 +61,7 @@ export async function showLinesToCopy(
 }
 
 /** Has the worker compute the new text. The file stays as it is. */
-export function startWriting({ page }: Session, { text, drafts }: ReadFile, plan: Plan) {
+export function startWriting({ page }: Session, { text, drafts }: ParsedFile, plan: Plan) {
   const places = [...plan.notes, ...plan.blanks.flatMap((blank) => blank.places)]
   const locations = drafts.map(({ place }) => place!)
   return { places, writing: queueOf(page).client.write({ text, locations, plan, places }) }
@@ -70,7 +70,7 @@ export function startWriting({ page }: Session, { text, drafts }: ReadFile, plan
 /** `shownText` is the tab's text, if that has more than the file's: a word that is being completed. */
 export function writeAddition(
   session: Session,
-  file: ReadFile,
+  file: ParsedFile,
   offer: Offer,
   shownText = file.text,
 ): Promise<void> {

@@ -4,7 +4,7 @@ import { type ArchiveFile, archiveName, scanArchive } from '#engine/import-expor
 import { checkArchiveSize, checkEntries } from '#engine/import-export/app/limits'
 import { commonDirectory, isClutter } from '#engine/import-export/app/paths'
 import type { NamedFile } from '../../session/owners/features'
-import type { Progress } from './opening'
+import type { OpeningProgress } from './opening'
 
 export interface FileSet {
   /** The directory that holds the files, except for a kustomization's bases. Never empty. */
@@ -25,7 +25,7 @@ export const isArchive = ({ name }: NamedFile): boolean =>
 /** Lists the files. An archive counts as a directory with its name. */
 export async function listFileSet(
   files: readonly NamedFile[],
-  progress: Progress,
+  progress: OpeningProgress,
 ): Promise<FileSet> {
   const plain = new Map(
     files.flatMap((file) => (isArchive(file) ? [] : [[`app/${file.name}`, file]])),

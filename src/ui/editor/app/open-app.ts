@@ -1,7 +1,7 @@
 // Finds the app in a set of files, and copies it to the user's simulated computer.
 
 import {
-  type Candidate,
+  type AppCandidate,
   findCandidates,
   pathsToClassify,
 } from '#engine/import-export/app/candidates'
@@ -32,7 +32,7 @@ import { openInEditor } from '../editor-commands'
 import { isBuildOrScript } from '../files/limits'
 import { hasUserContent, tabsStore } from '../tabs/tabs'
 import { type FileSet, isArchive, listFileSet } from './file-set'
-import type { Progress } from './opening'
+import type { OpeningProgress } from './opening'
 import { withProgress } from './progress'
 
 /** How many pages of a repository without an app are searched for instructions. */
@@ -77,7 +77,7 @@ async function offerToContinue(
 }
 
 interface OpenOptions {
-  readonly progress: Progress
+  readonly progress: OpeningProgress
   /** Whether the files have no folder. */
   readonly isLoose?: boolean
   readonly needsApp: boolean
@@ -150,7 +150,7 @@ export async function openFileSet(
 
 async function classify(
   { root, sizes, links, skipped, read }: FileSet,
-  progress: Progress,
+  progress: OpeningProgress,
 ): Promise<Classes> {
   progress.begin('Looking for manifests…')
   const contents = await read(pathsToClassify(root, sizes).filter((path) => !skipped?.has(path)))
@@ -192,7 +192,7 @@ async function copyToHome(
 }
 
 /** A real cluster has no simulated computer. One tab lets one review cover all the manifests. */
-function openAsOneTab(page: Page, { kind }: Candidate, { name, files }: HomeDirectory): string {
+function openAsOneTab(page: Page, { kind }: AppCandidate, { name, files }: HomeDirectory): string {
   if (kind !== 'manifests') throw new OpenError(`A ${kind} opens only in a simulated cluster.`)
   const parts = files
     .filter((file) => isYamlOrJson(file.name))

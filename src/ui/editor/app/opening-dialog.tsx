@@ -3,7 +3,7 @@ import { baseName } from '#engine/import-export/app/paths'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { formatCount } from '../../base/words'
-import type { Choice, Opening } from './opening'
+import type { AppChoice, OpeningStatus } from './opening'
 
 const KINDS = {
   manifests: { label: 'Manifests', Icon: Files },
@@ -11,7 +11,7 @@ const KINDS = {
   chart: { label: 'Helm chart', Icon: ShipWheel },
 }
 
-export default function OpeningDialog({ text, share, choice, cancel }: Opening) {
+export default function OpeningDialog({ text, share, choice, cancel }: OpeningStatus) {
   return (
     <DialogFrame
       title={choice ? 'Choose what to open' : 'Opening files'}
@@ -43,13 +43,13 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
   )
 }
 
-function describeChoice({ candidates, openInstructions }: Choice): string {
+function describeChoice({ candidates, openInstructions }: AppChoice): string {
   if (candidates.length === 0) return 'These files have no manifests to open as an app.'
   if (openInstructions) return 'Or open the files as an app. Nothing is applied yet.'
   return 'These files can be applied in several ways. Nothing is applied yet.'
 }
 
-function Candidates({ root, candidates, choose }: Choice) {
+function Candidates({ root, candidates, choose }: AppChoice) {
   if (candidates.length === 0) return null
   return (
     <ul className="max-h-[55vh] divide-y divide-line overflow-y-auto rounded-lg border border-line">

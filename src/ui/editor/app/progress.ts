@@ -1,7 +1,7 @@
 import { OpenError } from '#engine/import-export/app/limits'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
-import { type Opening, openingStore, type Progress } from './opening'
+import { type OpeningStatus, openingStore, type OpeningProgress } from './opening'
 
 /** Work that ends sooner shows no dialog. */
 const SHOW_AFTER_MS = 400
@@ -14,19 +14,19 @@ const PAUSE_EVERY_MS = 50
 export async function withProgress<T>(
   page: Page,
   subject: string,
-  work: (progress: Progress) => Promise<T>,
+  work: (progress: OpeningProgress) => Promise<T>,
 ): Promise<T | undefined> {
   openingStore(page).getState().opening?.cancel()
   const controller = new AbortController()
   const { signal } = controller
-  let current: Opening = { text: `Reading ${subject}…`, cancel: () => controller.abort() }
+  let current: OpeningStatus = { text: `Reading ${subject}…`, cancel: () => controller.abort() }
   let isShown = false
   let pausedAtMs = performance.now()
-  const update = (changes: Partial<Opening>) => {
+  const update = (changes: Partial<OpeningStatus>) => {
     current = { ...current, ...changes }
     if (isShown && !signal.aborted) openingStore(page).setState({ opening: current })
   }
-  const show = (changes: Partial<Opening> = {}) => {
+  const show = (changes: Partial<OpeningStatus> = {}) => {
     isShown = true
     update(changes)
   }
@@ -35,7 +35,7 @@ export async function withProgress<T>(
     'abort',
     () => isShown && openingStore(page).setState({ opening: undefined }),
   )
-  const progress: Progress = {
+  const progress: OpeningProgress = {
     signal,
     begin: (text) => update({ text, share: undefined, choice: undefined }),
     async report(share) {

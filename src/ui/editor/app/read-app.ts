@@ -5,10 +5,10 @@ import { NOT_AN_OBJECT } from '#manifest/parse/syntax-error'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { Session } from '../../session/owners/session'
 import { saveChartTabs } from '../chart/charts'
-import type { FileRange, Message } from '../run/message'
+import type { FileRange, EditorMessage } from '../run/message'
 import { flattenLists, type LocatedObject, refuse, syntaxMessages } from '../run/objects'
 import type { FieldLocation } from '../run/problems'
-import type { Plan } from '../run/submit'
+import type { ApplyPlan } from '../run/submit'
 
 type Client = Pick<ManifestClient, 'parse' | 'locate' | 'review'>
 type Source = AppManifests['sources'][number]
@@ -18,7 +18,7 @@ export async function readApp(
   session: Session,
   client: Client,
   directory: string,
-): Promise<Plan | { readonly messages: readonly Message[] }> {
+): Promise<ApplyPlan | { readonly messages: readonly EditorMessage[] }> {
   await saveChartTabs(session)
   const found = await session.engine.lab.inspect({
     kind: 'appManifests',
@@ -30,7 +30,7 @@ export async function readApp(
   }
   const { written, errors } = await parseSources(client, found.sources)
   const path = joinPath(directory, found.target.path)
-  const locate: Plan['locate'] = (fields) => locateIn(client, found.sources, fields)
+  const locate: ApplyPlan['locate'] = (fields) => locateIn(client, found.sources, fields)
   if (found.target.kind === 'kustomization') {
     // Patches and generators' files needn't be objects.
     const syntaxErrors = found.built ? [] : errors.filter(({ text }) => text !== NOT_AN_OBJECT)
@@ -61,7 +61,7 @@ const NOWHERE = {
 
 async function parseSources(client: Client, sources: readonly Source[]) {
   const written: LocatedObject[] = []
-  const errors: Message[] = []
+  const errors: EditorMessage[] = []
   for (const source of sources) {
     const parsed = await client.parse(source.text)
     for (const { text: message, range } of await syntaxMessages(

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo, useState } from 'react'
 import { explainDenial, parseAccessDenied, withImplicitGroups } from '#engine/api/rbac/explain'
-import type { ApiResource } from '#engine/client/discovery'
+import type { ResourceVersionInfo } from '#engine/client/discovery'
 import type { ScriptProblem } from '#engine/lab/inspections/scripts'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'
@@ -67,7 +67,7 @@ function parseDenial(message: string) {
 
 function useLineThatNeeds(script: string, permission?: Permission): number | undefined {
   const { transport } = useSession().engine
-  const [served, setServed] = useState<readonly ApiResource[] | string>('')
+  const [served, setServed] = useState<readonly ResourceVersionInfo[] | string>('')
   useEffect(() => {
     if (permission) void discover(transport).then(setServed)
   }, [transport, permission])

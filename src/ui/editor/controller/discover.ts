@@ -1,5 +1,5 @@
 import {
-  type ApiResource,
+  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   resourcesOf,
@@ -12,7 +12,7 @@ interface Sender {
 }
 
 /** Returns the API server's resources, or an error message. */
-export async function discover(transport: Sender): Promise<readonly ApiResource[] | string> {
+export async function discover(transport: Sender): Promise<readonly ResourceVersionInfo[] | string> {
   const get = (path: string) => transport.send({ method: 'GET', path, accept: discoveryMediaType })
   const responses = await Promise.all([get('/api'), get('/apis')])
   const failed = responses.find((response) => !isSuccess(response))

@@ -3,7 +3,7 @@ import type { Document } from 'yaml'
 import type { Deployment } from '#engine/api/generated/apps-v1'
 import type { ConfigMap } from '#engine/api/generated/core-v1'
 import type { ClusterRole } from '#engine/api/generated/rbac-v1'
-import type { ApiResource } from '#engine/client/discovery'
+import type { ResourceVersionInfo } from '#engine/client/discovery'
 import { controllerImage, scriptDigest } from '#engine/lab/inspections/scripts'
 import { yamlDocuments } from '#manifest/parse/syntax-trees'
 import { lastApplied } from '../../kinds/objects/last-applied'
@@ -14,7 +14,7 @@ import { addRule, compactNode, grant, revoke } from './role-rules'
 export interface ManifestInput {
   readonly names: ControllerNames
   readonly script: string
-  readonly served: readonly ApiResource[]
+  readonly served: readonly ResourceVersionInfo[]
   /** The manifest's tab, as valid YAML. Undefined if there is none. */
   readonly previous?: string | undefined
   readonly liveDeployment?: Deployment | undefined

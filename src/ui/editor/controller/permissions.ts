@@ -1,7 +1,7 @@
 // Derives a controller's RBAC rules from its code, as controller-gen does from markers.
 import type { AnyNode } from 'acorn'
 import { parse } from 'acorn-loose'
-import { type ApiResource, findResource } from '#engine/client/discovery'
+import { type ResourceVersionInfo, findResource } from '#engine/client/discovery'
 import { CACHE_VERBS, K8S_METHODS } from './methods'
 import { propertyValues, textOf, ValueFlow } from './value-flow'
 
@@ -66,7 +66,7 @@ function resourceNames(flow: ValueFlow, call: AnyNode): readonly string[] {
 /** Returns what a script needs on the resources that the API server has. */
 export function permissionsOf(
   script: string,
-  served: readonly ApiResource[],
+  served: readonly ResourceVersionInfo[],
 ): readonly Permission[] {
   return resourceUses(script).flatMap(({ name, subresource, verbs, line }) => {
     const found = name && findResource(served, name)

@@ -4,13 +4,13 @@ import type { Deployment } from '#engine/api/generated/apps-v1'
 import type { ClusterRole } from '#engine/api/generated/rbac-v1'
 import { type ResourceRef, resourcePath } from '#engine/api/object'
 import { CLUSTERROLES, DEPLOYMENTS } from '#engine/api/resources'
-import { type ApiResource, findResource } from '#engine/client/discovery'
+import { type ResourceVersionInfo, findResource } from '#engine/client/discovery'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { isSuccess } from '../../commands/requests'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { editorLinkOf } from '../../session/work/editor-link'
-import type { Message } from '../run/message'
+import type { EditorMessage } from '../run/message'
 import { parseManifestObjects } from '../run/objects'
 import { submit } from '../run/submit'
 import type { SetOutcome } from '../run/use-outcomes'
@@ -32,10 +32,10 @@ interface RunContext {
 /** `kubectl apply` copies the ConfigMap into an annotation, which can hold 256 KiB. */
 const CODE_LENGTH_MAX = 200_000
 
-const failure = (text: string): readonly Message[] => [{ tone: 'bad', text }]
+const failure = (text: string): readonly EditorMessage[] => [{ tone: 'bad', text }]
 
 /** Returns the messages for the script's tab. */
-export async function runController(context: RunContext, tab: Tab): Promise<readonly Message[]> {
+export async function runController(context: RunContext, tab: Tab): Promise<readonly EditorMessage[]> {
   const { session, client, signal } = context
   const names = controllerNames(tab.name)
   const script = tab.text
@@ -87,7 +87,7 @@ async function readLive<T>({ engine }: Session, ref: ResourceRef, name: string) 
   return isSuccess(response) ? (response.body as T) : undefined
 }
 
-function missingResources(script: string, served: readonly ApiResource[]): readonly Message[] {
+function missingResources(script: string, served: readonly ResourceVersionInfo[]): readonly EditorMessage[] {
   return resourceUses(script)
     .filter(({ name, isWatched }) => isWatched && !findResource(served, name))
     .map(({ name, line }) => ({
@@ -98,7 +98,7 @@ function missingResources(script: string, served: readonly ApiResource[]): reado
 }
 
 /** Returns the errors. */
-async function applyTab(context: RunContext, tab: Tab): Promise<readonly Message[]> {
+async function applyTab(context: RunContext, tab: Tab): Promise<readonly EditorMessage[]> {
   const { session, client, signal } = context
   const parsed = await parseManifestObjects(client, tab.text)
   if (!parsed.ok) return report(context, tab, parsed.messages)
@@ -113,10 +113,10 @@ async function applyTab(context: RunContext, tab: Tab): Promise<readonly Message
 }
 
 /** Shows a manifest's errors in its own tab, and returns them with their place in words. */
-function report({ setOutcome }: RunContext, tab: Tab, messages: readonly Message[]) {
+function report({ setOutcome }: RunContext, tab: Tab, messages: readonly EditorMessage[]) {
   const errors = messages.filter(({ tone }) => tone === 'bad')
   setOutcome(tab.id, errors.length > 0 ? messages : [])
-  return errors.map(({ range, ...error }): Message => {
+  return errors.map(({ range, ...error }): EditorMessage => {
     const place = range ? `${tab.name}, line ${range.startLine}` : tab.name
     return { ...error, text: `${place}: ${error.text}` }
   })

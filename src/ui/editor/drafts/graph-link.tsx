@@ -25,7 +25,7 @@ import { LiveManifest } from '../notes/live-manifest'
 import { usePartners } from '../partners/use-partners'
 import { findOddLines, isReplica } from '../repair/odd-lines'
 import { RepairBar } from '../repair/repair-bar'
-import { NO_REVIEW, type Review } from '../repair/review'
+import { NO_REVIEW, type TextReview } from '../repair/review'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { useShownEditor } from '../shown-editor'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
@@ -103,7 +103,7 @@ export default function GraphLink({
 }
 
 /** Finds and publishes the active tab's odd lines. A broken document may hide what they refer to. */
-function useOddLines(drafts: readonly Draft[], { text, documents }: Review): readonly OddLine[] {
+function useOddLines(drafts: readonly Draft[], { text, documents }: TextReview): readonly OddLine[] {
   const session = useSession()
   const { oddLines } = editorLinkOf(session)
   const live = useDerived(() => {
@@ -164,7 +164,7 @@ function Corrections({ oddLines }: { readonly oddLines: readonly OddLine[] }) {
 function publishDrafts(
   session: Session,
   subject: string,
-  onRead: (review?: Review) => void,
+  onRead: (review?: TextReview) => void,
 ): () => void {
   const { page } = session
   const { drafts } = editorLinkOf(session)

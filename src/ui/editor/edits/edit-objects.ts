@@ -1,6 +1,6 @@
 // Writes changes of several objects into their manifests.
 import type { KubeObject } from '#engine/api/object'
-import type { WriteResult } from '#manifest/protocol'
+import type { TextWriteResult } from '#manifest/protocol'
 import { idOf } from '../../kinds/graph/node-id'
 import type { ManifestEdit, ManualEdit, ObjectEdit } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
@@ -53,7 +53,7 @@ async function editText(
   session: Session,
   text: string,
   { id, edit }: ObjectEdit,
-): Promise<WriteResult> {
+): Promise<TextWriteResult> {
   const { client } = queueOf(session.page)
   const drafts = await draftsIn(session, client, { path: '', text })
   const { object, place } = drafts.findLast((draft) => idOf(draft.object) === id) ?? {}

@@ -1,7 +1,7 @@
 // The advice and the lines to copy, for a change that can't be written into a manifest.
 
 import type { KubeObject } from '#engine/api/object'
-import type { FieldEdit, FieldPath } from '#manifest/additions/addition'
+import type { FieldEdit, PlanPath } from '#manifest/additions/addition'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { ManualEdit } from '../../session/owners/features'
 
@@ -36,6 +36,6 @@ export async function manualEdit(
   return { advice, text: (await client.toYaml(values)).join('---\n') }
 }
 
-function pathText(path: FieldPath): string {
+function pathText(path: PlanPath): string {
   return path.join('.').replace(/\.(\d+)/g, '[$1]')
 }

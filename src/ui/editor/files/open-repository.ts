@@ -23,7 +23,7 @@ import type { WorkshopSource } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
 import { type FileSet, listFileSet } from '../app/file-set'
 import { openFileSet } from '../app/open-app'
-import type { Progress } from '../app/opening'
+import type { OpeningProgress } from '../app/opening'
 import { withProgress } from '../app/progress'
 
 export function openRepository(
@@ -45,7 +45,7 @@ interface RepositoryRequest extends Repository, Pick<PageDownload, 'isLinked' | 
 export async function readRepository(
   session: Session,
   { isLinked, isWorkshop, openStored, ...repository }: RepositoryRequest,
-  open: (set: FileSet, progress: Progress, source: WorkshopSource) => Promise<unknown>,
+  open: (set: FileSet, progress: OpeningProgress, source: WorkshopSource) => Promise<unknown>,
 ): Promise<void> {
   const { url, name, parts } = repository
   const request = { url, signal: session.ended, isLinked, isWorkshop, isEntered: !isLinked }
@@ -77,7 +77,7 @@ export async function readRepository(
   })
 }
 
-function fileSetOf(name: string, listing: RepositoryListing, progress: Progress): FileSet {
+function fileSetOf(name: string, listing: RepositoryListing, progress: OpeningProgress): FileSet {
   const { entries } = listing
   checkEntries(entries.length)
   const root = baseName(name)

@@ -7,7 +7,7 @@ import { isMarkdown } from '#teaching/workshops/format/files'
 import { percentDecoded } from '#teaching/workshops/format/links'
 import type { Session } from '../../session/owners/session'
 import { openApp } from '../app/open-app'
-import type { Progress } from '../app/opening'
+import type { OpeningProgress } from '../app/opening'
 import { withProgress } from '../app/progress'
 import { openInEditor } from '../editor-commands'
 import { downloadFile } from './download-file'
@@ -62,7 +62,7 @@ export async function openUrl(
 async function openDownloads(
   session: Session,
   files: readonly File[],
-  progress: Progress,
+  progress: OpeningProgress,
 ): Promise<void> {
   const shared = commonDirectory(files.map(({ name }) => name))
   const named = files.map((file) => toNamedFile(file, file.name.slice(shared.length)))

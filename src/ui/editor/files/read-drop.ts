@@ -1,6 +1,6 @@
 import { checkEntries } from '#engine/import-export/app/limits'
 import type { NamedFile } from '../../session/owners/features'
-import type { Progress } from '../app/opening'
+import type { OpeningProgress } from '../app/opening'
 
 /** Bounds a loop of symbolic links. */
 const DEPTH_MAX = 32
@@ -10,7 +10,7 @@ const SKIPPED = ['.git', 'node_modules']
 /** Returns the dropped files, walking directories in name order. */
 export async function filesOfEntries(
   entries: readonly FileSystemEntry[],
-  progress: Progress,
+  progress: OpeningProgress,
 ): Promise<readonly NamedFile[]> {
   const found: NamedFile[] = []
   let seen = 0

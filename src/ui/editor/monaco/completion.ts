@@ -1,5 +1,5 @@
 import * as monaco from 'monaco-editor/editor'
-import { type Kind, SCHEMA_URI } from './json-schema'
+import { type SchemaKind, SCHEMA_URI } from './json-schema'
 
 type CompletionProvider = monaco.languages.CompletionItemProvider
 type HoverProvider = monaco.languages.HoverProvider
@@ -59,7 +59,7 @@ function documentAlone(
  */
 export function withMatchingKindsFirst(
   provider: CompletionProvider,
-  kindsOf: () => readonly Kind[],
+  kindsOf: () => readonly SchemaKind[],
 ): CompletionProvider {
   return {
     ...provider,

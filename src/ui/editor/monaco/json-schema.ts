@@ -13,7 +13,7 @@ export const SCHEMA_URI = 'https://kubarium.invalid/kubernetes.json'
 const INT_OR_STRING = 'io.k8s.apimachinery.pkg.util.intstr.IntOrString'
 const QUANTITY = 'io.k8s.apimachinery.pkg.api.resource.Quantity'
 
-export interface Kind {
+export interface SchemaKind {
   readonly apiVersion: string
   readonly kind: string
 }
@@ -25,7 +25,7 @@ const NON_MANIFEST_KINDS =
  * Returns the kinds that users write in manifests, each with its definition name. Lists, options,
  * reviews and subresources are left out.
  */
-export function manifestKinds(data: SchemaData): readonly (Kind & { readonly name: string })[] {
+export function manifestKinds(data: SchemaData): readonly (SchemaKind & { readonly name: string })[] {
   return Object.entries(data.definitions).flatMap(([name, node]) =>
     (node['x-kubernetes-group-version-kind'] ?? [])
       .filter(({ kind }) => !NON_MANIFEST_KINDS.test(kind) && node.properties?.metadata)
@@ -48,7 +48,7 @@ export function kubernetesJsonSchema(
   const builtIn = manifestKinds(data).map(({ apiVersion, kind, name }) => {
     return { apiVersion, kind, schema: { $ref: `#/definitions/${name}` } }
   })
-  const isBuiltIn = ({ apiVersion, kind }: Kind) =>
+  const isBuiltIn = ({ apiVersion, kind }: SchemaKind) =>
     builtIn.some((other) => other.apiVersion === apiVersion && other.kind === kind)
   const kinds = [...builtIn, ...custom.filter((kind) => !isBuiltIn(kind))]
   for (const [name, node] of Object.entries(data.definitions)) {

@@ -4,7 +4,7 @@ import type { Theme } from '../../session/view/theme'
 import { editorLinkOf } from '../../session/work/editor-link'
 import type { Tab } from '../tabs/tab-storage'
 import { tabsStore } from '../tabs/tabs'
-import type { Handover, TextEditor, TextEditorOptions } from '../text/text-editor'
+import type { EditorState, TextEditor, TextEditorOptions } from '../text/text-editor'
 import { followVimSetting } from '../vim/vim-setting'
 import { followAdditions } from './added-lines'
 import { keepTypedValue } from './keep-typed-value'
@@ -163,7 +163,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   }
 }
 
-function takeOver(page: Page, editor: Editor, handover: Handover): void {
+function takeOver(page: Page, editor: Editor, handover: EditorState): void {
   const model = editor.getModel()!
   replaceText(model, handover.text)
   const [anchor, cursor] = handover.selection.map((offset) => model.getPositionAt(offset))

@@ -49,7 +49,7 @@ import { editorDefinitionsStore } from './definitions'
 import editorWorkerUrl from './editor.worker?worker&url'
 import { withoutFalseMarks } from './false-marks'
 import { onSchemaRequest, whenFirstUsed } from './first-use'
-import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
+import { type SchemaKind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { registerKindCompletion } from './kind-completion'
 import { markChecks } from './offer-marks'
 import { onEnterRules } from './on-enter'
@@ -110,7 +110,7 @@ async function startWorkerFor(page: Page, label: string): Promise<Worker> {
  */
 function forMonacoYaml(
   page: Page,
-  kinds: () => readonly Kind[],
+  kinds: () => readonly SchemaKind[],
   needed: Promise<void>,
 ): typeof monaco {
   const createWebWorker = ({ label, createData, host }: WebWorkerOptions) => {

@@ -14,7 +14,7 @@ import type { ApplyEffect } from '#engine/lab/explanations/apply-effect'
 import { childAt, fieldOf, isPlainObject } from '#engine/std/plain-object'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 
-export type FieldPath = ApplyEffect['path']
+export type EffectPath = ApplyEffect['path']
 
 interface LocalResult {
   /** Undefined if the patched object can't be decoded. */
@@ -61,7 +61,7 @@ export function withDefaults(object: KubeObject): KubeObject | undefined {
 type Versions = readonly unknown[]
 
 /** Lists the fields, written or removed, whose edit changes the stored object. */
-export function editedFields(versions: Versions, path: FieldPath = []): readonly FieldPath[] {
+export function editedFields(versions: Versions, path: EffectPath = []): readonly EffectPath[] {
   const [text, applied, before, after] = versions
   if (semanticEqual(before, after) || semanticEqual(text, applied)) return []
   if (isPlainObject(text)) {

@@ -7,17 +7,17 @@ import { childAt, fieldOf } from '#engine/std/plain-object'
 import { isImmutableError } from '#manifest/parse/field-path'
 import { formatList } from '../../base/words'
 import { configEffect } from '../../kinds/workloads/config-effect'
-import { type Effect, type Update, workloadEffects } from '../../kinds/workloads/workload-effects'
+import { type FieldEffect, type WorkloadUpdate, workloadEffects } from '../../kinds/workloads/workload-effects'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { accessKeyOf, accessTo, isComplete } from '../../session/objects/kind-access'
 import { findListed, otherNamespacesOf } from '../../session/objects/listed-objects'
 import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import type { Session } from '../../session/owners/session'
-import { applyLocally, editedFields, type FieldPath } from './local-apply'
+import { applyLocally, editedFields, type EffectPath } from './local-apply'
 
 const EFFECTS_MAX = 5
-const UNKNOWN: Effect = { text: 'not applied' }
+const UNKNOWN: FieldEffect = { text: 'not applied' }
 
 /** Returns each manifest's effects: none if it has no edit, or if the page doesn't list its kind. */
 export async function predictApply(
@@ -109,7 +109,7 @@ function predictUpdate(
 }
 
 /** Shortens a path until the manifest has it. */
-function writtenPart(manifest: KubeObject, path: FieldPath): FieldPath {
+function writtenPart(manifest: KubeObject, path: EffectPath): EffectPath {
   if (path.length === 0) return ['kind']
   return path.reduce<unknown>(childAt, manifest) === undefined
     ? writtenPart(manifest, path.slice(0, -1))
@@ -118,7 +118,7 @@ function writtenPart(manifest: KubeObject, path: FieldPath): FieldPath {
 
 function refusalEffect(
   { message = '', details }: NonNullable<ReturnType<typeof applyLocally>['refusal']>,
-  fields: readonly FieldPath[],
+  fields: readonly EffectPath[],
 ): ApplyEffect {
   const unknownField = /unknown field "([^"]+)"/.exec(message)?.[1]
   const dotted = (field = '') => field.replace(/\[(.*?)\]/g, '.$1')
@@ -136,10 +136,10 @@ function refusalEffect(
   return { path, text: `will be refused: ${reason}`, detail: message, isRefused: true }
 }
 
-function fieldEffects(update: Update, fields: readonly FieldPath[]): (Effect | undefined)[] {
+function fieldEffects(update: WorkloadUpdate, fields: readonly EffectPath[]): (FieldEffect | undefined)[] {
   const { kind } = update.live
   const { rollout, scale } = workloadEffects(update)
-  const effects = fields.map(([top, key = '']): Effect | undefined => {
+  const effects = fields.map(([top, key = '']): FieldEffect | undefined => {
     if (top === 'metadata' || key === '') return undefined
     if (kind === 'ConfigMap' || kind === 'Secret') return configEffect(update, `${key}`)
     if (kind === 'CronJob' && key === 'jobTemplate') return { text: 'applies to new Jobs only' }
@@ -158,7 +158,7 @@ function fieldEffects(update: Update, fields: readonly FieldPath[]): (Effect | u
 }
 
 /** Whether a webhook or an admission policy may match a resource. Selectors are ignored. */
-function hasAdmission(cluster: Update['cluster'], kinds: RegExp, resource: string): boolean {
+function hasAdmission(cluster: WorkloadUpdate['cluster'], kinds: RegExp, resource: string): boolean {
   return cluster.policyObjects.all().some((object) => {
     if (!kinds.test(object.kind ?? '')) return false
     const rules = JSON.stringify(fieldOf(object, 'webhooks') ?? fieldOf(object, 'spec') ?? [])
@@ -168,10 +168,10 @@ function hasAdmission(cluster: Update['cluster'], kinds: RegExp, resource: strin
 
 /** Qualifies an effect if admission may refuse the update or its new pods. */
 function withCondition(
-  effect: Effect,
-  { cluster, live }: Omit<Update, 'next'>,
+  effect: FieldEffect,
+  { cluster, live }: Omit<WorkloadUpdate, 'next'>,
   { resource }: ResourceRef,
-): Effect {
+): FieldEffect {
   if (effect === UNKNOWN) return effect
   const conditional = { ...effect, text: `${effect.text}, if admitted` }
   if (hasAdmission(cluster, /^Validating/, resource)) return conditional

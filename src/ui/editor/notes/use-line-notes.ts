@@ -18,7 +18,7 @@ import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived, useValue } from '../../session/sources/hooks'
-import { LazyModule } from '../../session/sources/lazy-module'
+import { LazySource } from '../../session/sources/lazy-module'
 import { viewStore } from '../../session/view/view-settings'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { isFirstText } from '../examples/first'
@@ -108,7 +108,7 @@ function countsOf(session: Session, { live }: NotedObject): Partial<NotedObject>
 }
 
 /** It loads only when a problem's field is missing from the text, and so may have its default. */
-const lazyDefaults = new LazyModule(() => import('./local-apply'))
+const lazyDefaults = new LazySource(() => import('./local-apply'))
 
 export function useLineNotes(
   drafts: readonly Draft[],

@@ -1,7 +1,7 @@
 // Finds the words of a tab that must agree with the word at the cursor.
 import type { ConfigMap, Secret, Service } from '#engine/api/generated/core-v1'
 import type { KubeObject } from '#engine/api/object'
-import { agreementsOf, type Field, wordOf } from '#engine/explain/references/agreements'
+import { agreementsOf, type LinkedField, wordOf } from '#engine/explain/references/agreements'
 import { valueAt } from '#engine/explain/references/parts'
 import { containersAt, templateOf } from '#engine/explain/references/pod-template'
 import { findCalls } from '#engine/lab/calls/find-calls'
@@ -15,7 +15,7 @@ import type { PartnersAt, Word } from './surface'
 
 /** A word whose field begins at the column `from`, so that the cursor may also be on its key. */
 type Place = Word & { readonly from: number }
-type Pair = readonly [Field, Field]
+type Pair = readonly [LinkedField, LinkedField]
 
 /** Indexes the drafts by line, so that a move of the cursor reads only the fields of its own line. */
 export function indexPartners(drafts: readonly Draft[]): PartnersAt {
@@ -82,7 +82,7 @@ function* callPairs(objects: readonly KubeObject[]): Iterable<Pair> {
 
 /** Undefined unless the tab has the field. The key stands for a value that isn't written after it. */
 function placeOf(
-  field: Field,
+  field: LinkedField,
   draft: Draft | undefined,
   lines: readonly string[],
 ): Place | undefined {

@@ -15,7 +15,7 @@ export interface Word {
 /** Returns the word at a position, followed by its partners. Empty if it has none. */
 export type PartnersAt = (position: Position) => readonly Word[]
 
-export interface Value {
+export interface CompletionValue {
   /** As it is written in YAML. A key without a value ends with a space. */
   readonly text: string
   /** Where it comes from, such as `ConfigMap settings`. */
@@ -26,7 +26,7 @@ export interface Value {
 export type Complete = (
   text: string,
   position: Position,
-) => Promise<{ readonly word: Word; readonly values: readonly Value[] } | undefined>
+) => Promise<{ readonly word: Word; readonly values: readonly CompletionValue[] } | undefined>
 
 /** Each method returns the function that stops it. */
 export interface PartnerSurface {

@@ -1,12 +1,12 @@
 // The values that a field can have: those that it must agree with, quantities and images.
 import type { KubeObject } from '#engine/api/object'
-import { agreementsOf, type Field, wordOf } from '#engine/explain/references/agreements'
+import { agreementsOf, type LinkedField, wordOf } from '#engine/explain/references/agreements'
 import { typeOf } from '#engine/explain/references/object-type'
 import { valueAt } from '#engine/explain/references/parts'
 import { containersAt } from '#engine/explain/references/pod-template'
 import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
 import knownImages from '../../../engine/lab/calls/known-images.json'
-import type { Value } from './surface'
+import type { CompletionValue } from './surface'
 
 /** The field that is being typed. If that is its key, the path's last step is arbitrary. */
 interface Blank {
@@ -26,7 +26,7 @@ const QUANTITY_MAPS = /^(requests|limits|capacity|hard|default|defaultRequest|mi
 const HOST_VARIABLE = /(^|_)(HOST|HOSTNAME|ADDR|ADDRESS|SERVER)$/i
 
 /** Returns each value once, those from the first of `objects` first. */
-export function valuesFor(blank: Blank, objects: readonly KubeObject[]): readonly Value[] {
+export function valuesFor(blank: Blank, objects: readonly KubeObject[]): readonly CompletionValue[] {
   const { object } = blank
   const inNamespace = (namespace: string | undefined) =>
     objects.filter(({ metadata }) => !namespace || metadata.namespace === namespace)
@@ -56,7 +56,7 @@ function scalar(value: unknown): string {
   return isPlain ? text : JSON.stringify(value)
 }
 
-function valueOfField(field: Field): readonly Value[] {
+function valueOfField(field: LinkedField): readonly CompletionValue[] {
   const word = wordOf(field)
   const isName = field.path.join('.') === 'metadata.name'
   const detail = isName ? (field.object.kind ?? '') : detailOf(field.object)
@@ -64,7 +64,7 @@ function valueOfField(field: Field): readonly Value[] {
 }
 
 /** Returns the labels or the resources that a map lacks. */
-function keysFor({ object, path }: Blank, choices: readonly Field[]): readonly Value[] {
+function keysFor({ object, path }: Blank, choices: readonly LinkedField[]): readonly CompletionValue[] {
   const isNew = (key: string | number) => valueAt(object, path.with(-1, key)) === undefined
   const labels = choices
     .filter((label) => label.part === 'pair' && isNew(label.path.at(-1)!))
@@ -78,7 +78,7 @@ function keysFor({ object, path }: Blank, choices: readonly Field[]): readonly V
   return resources.filter(isNew).map((name) => ({ text: `${name}: `, detail: 'resource' }))
 }
 
-function quantitiesFor({ path }: Blank): readonly Value[] {
+function quantitiesFor({ path }: Blank): readonly CompletionValue[] {
   if (!QUANTITY_MAPS.test(String(path.at(-2)))) return []
   // A quota has keys such as `requests.cpu`.
   const resource = String(path.at(-1)).split('.').at(-1)!
@@ -89,7 +89,7 @@ function quantitiesFor({ path }: Blank): readonly Value[] {
 function containerValuesFor(
   { object, path }: Blank,
   neighbors: readonly KubeObject[],
-): readonly Value[] {
+): readonly CompletionValue[] {
   const [, at] =
     containersAt(object).find(([, at]) => at.every((step, index) => step === path[index])) ?? []
   const field = at && path.slice(at.length).join('.')

@@ -1,6 +1,6 @@
 // Finds the lines of a text that differ from several others with which they must agree.
 import type { KubeObject } from '#engine/api/object'
-import type { Field } from '#engine/explain/references/agreements'
+import type { LinkedField } from '#engine/explain/references/agreements'
 import { findOddOnesOut, type OddOneOut } from '#engine/explain/references/odd-one-out'
 import { idOf } from '../../kinds/graph/node-id'
 import type { Draft, OddLine } from '../../session/work/editor-link'
@@ -19,7 +19,7 @@ export function findOddLines(drafts: readonly Draft[], others: readonly KubeObje
   const objects = new Map([...nearby, ...draftOf.keys()].map((one) => [idOf(one), one]))
   const namespaced = [...objects.values()].filter(({ metadata }) => metadata.namespace)
   if (namespaced.length > NAMESPACED_OBJECTS_MAX) return []
-  const linesOf = (field: Field) =>
+  const linesOf = (field: LinkedField) =>
     pathsOf(field).flatMap((path) => draftOf.get(field.object)?.fieldLines?.[path.join('.')] ?? [])
   return findOddOnesOut([...objects.values()]).flatMap((odd) => {
     const edit = !odd.others.some(isReferredByName) && editOf(odd, draftOf.get(odd.field.object))
@@ -35,11 +35,11 @@ export const isReplica = ({ kind = '', metadata }: KubeObject) =>
   ['Pod', 'ReplicaSet', 'Job'].includes(kind) && metadata.ownerReferences !== undefined
 
 /** The graph checks the references to an object and to its keys, and knows which are optional. */
-const isReferredByName = ({ path }: Field) =>
+const isReferredByName = ({ path }: LinkedField) =>
   /^(metadata\.name$|(data|stringData|binaryData)\.)/.test(path.join('.'))
 
 /** Returns a field's path, and for a label also those of its map and its selector. */
-function pathsOf({ path }: Field): readonly Field['path'][] {
+function pathsOf({ path }: LinkedField): readonly LinkedField['path'][] {
   const isLabels = (key: unknown) => /^(labels|matchLabels|selector|podSelector)$/.test(`${key}`)
   const outer = path.slice(0, -1).findLastIndex((key) => !isLabels(key)) + 1
   return path.map((_, at) => path.slice(0, at + 1)).slice(outer)

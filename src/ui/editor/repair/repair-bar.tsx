@@ -10,11 +10,11 @@ import { editorRequestsStore } from '../requests'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { rangeOfLine, type TextEditor } from '../text/text-editor'
 import { makeEdit } from './make-edit'
-import { offersOf, type Review } from './review'
+import { offersOf, type TextReview } from './review'
 
 interface Props {
   readonly editor: TextEditor
-  readonly review: Review
+  readonly review: TextReview
   readonly oddLines: readonly OddLine[]
 }
 

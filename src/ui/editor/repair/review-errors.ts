@@ -2,7 +2,7 @@
 
 import type { ManifestError } from '#manifest/parse/parse-manifest'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import type { Message } from '../run/message'
+import type { EditorMessage } from '../run/message'
 import { rangeOfEdit } from '../text/text-editor'
 import { documentAt } from './review'
 
@@ -11,7 +11,7 @@ export async function reviewSyntaxErrors(
   client: Pick<ManifestClient, 'review'>,
   text: string,
   errors: readonly ManifestError[],
-): Promise<readonly Message[]> {
+): Promise<readonly EditorMessage[]> {
   const documents = await client.review(text)
   return errors.map(({ message, range }) => {
     const [repair] = documentAt(documents, range)?.repairs ?? []

@@ -10,18 +10,18 @@ import { editorLinkOf, type OddLine } from '../../session/work/editor-link'
 import { readDrafts } from '../drafts/read-drafts'
 import { appendHint } from '../run/hints'
 import { kubectlNamespace } from '../run/kubectl-namespace'
-import type { Message } from '../run/message'
-import type { Plan } from '../run/submit'
+import type { EditorMessage } from '../run/message'
+import type { ApplyPlan } from '../run/submit'
 import { rangeOfEdit } from '../text/text-editor'
 import { findOddLines } from './odd-lines'
-import { documentAt, NO_REVIEW, type Review } from './review'
+import { documentAt, NO_REVIEW, type TextReview } from './review'
 
 export interface ReviewContext {
   readonly session: Session
   readonly client: ManifestClient
 }
 
-type Source = Plan['sources'][number]
+type Source = ApplyPlan['sources'][number]
 
 const plainSentence = ({ sentence }: LineEdit) => sentence.replaceAll('`', '')
 
@@ -42,7 +42,7 @@ async function oddLinesOf({ session, client }: ReviewContext, { path, text }: So
 }
 
 /** Returns the odd line that has caused an error. Undefined if the error has another cause. */
-function causeOf({ range, bareText = '' }: Message, oddLines: readonly OddLine[] = []) {
+function causeOf({ range, bareText = '' }: EditorMessage, oddLines: readonly OddLine[] = []) {
   const line = range?.startLine ?? 0
   return oddLines.find(({ ownLines, correctLines }) =>
     DISAGREEMENT.test(bareText)
@@ -58,9 +58,9 @@ function causeOf({ range, bareText = '' }: Message, oddLines: readonly OddLine[]
 export async function reviewRefusals(
   context: ReviewContext,
   sources: readonly Source[],
-  errors: readonly Message[],
-): Promise<readonly Message[]> {
-  const reviews = new Map<string | undefined, Review>()
+  errors: readonly EditorMessage[],
+): Promise<readonly EditorMessage[]> {
+  const reviews = new Map<string | undefined, TextReview>()
   const oddLines = new Map<string | undefined, readonly OddLine[]>()
   for (const { path, text } of sources) {
     const own = errors.filter(({ range, bareText }) => bareText && range && range.file === path)

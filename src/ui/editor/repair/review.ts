@@ -2,14 +2,14 @@
 import type { TextRange } from '#manifest/parse/parse-manifest'
 import type { LineEdit, ReviewedDocument } from '#manifest/protocol'
 import type { OddLine } from '../../session/work/editor-link'
-import type { Offer } from '../text/text-editor'
+import type { LineOffer } from '../text/text-editor'
 
-export interface Review {
+export interface TextReview {
   readonly text: string
   readonly documents: readonly ReviewedDocument[]
 }
 
-export const NO_REVIEW: Review = { text: '', documents: [] }
+export const NO_REVIEW: TextReview = { text: '', documents: [] }
 
 export const documentAt = (documents: readonly ReviewedDocument[], range: TextRange | undefined) =>
   range &&
@@ -25,9 +25,9 @@ interface OfferOptions {
 
 /** Returns the repairs, and then the edits of odd lines and the suggested values. */
 export function offersOf(
-  { documents }: Review,
+  { documents }: TextReview,
   { typedLine = 0, isHidden, oddLines = [] }: OfferOptions,
-): Offer[] {
+): LineOffer[] {
   const isTyped = ({ line, lines }: LineEdit) =>
     line <= typedLine && typedLine < line + lines.length
   const repairs = documents.map(({ lines, repairs }) => ({ isRepair: true, lines, edits: repairs }))

@@ -1,10 +1,10 @@
-import type { CommandResult, LineNote } from '#engine/lab/commands/commands'
+import type { CommandResult, DockerfileNote } from '#engine/lab/commands/commands'
 import { parseDockerfile } from '#engine/lab/commands/dockerfile'
 import type { TextRange } from '#manifest/parse/parse-manifest'
 import { unpulledContainers } from '../../kinds/pod/container-view'
 import type { Session } from '../../session/owners/session'
 import type { Tab } from '../tabs/tab-storage'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 
 /**
  * Suggests a name for the image to build: an image that a pod can't pull, or else a placeholder.
@@ -22,7 +22,7 @@ export async function buildImage(
   session: Session,
   image: string,
   { tab, tabs }: { readonly tab: Tab; readonly tabs: readonly Tab[] },
-): Promise<readonly Message[]> {
+): Promise<readonly EditorMessage[]> {
   const files = copiedTabs(
     tab.text,
     tabs.filter(({ id }) => id !== tab.id),
@@ -58,13 +58,13 @@ function copiedTabs(dockerfile: string, tabs: readonly Tab[]): readonly Tab[] {
   return copiesAll ? tabs : named
 }
 
-function messagesOf(result: CommandResult, image: string, text: string): readonly Message[] {
+function messagesOf(result: CommandResult, image: string, text: string): readonly EditorMessage[] {
   if (!result.ok) {
     const message = result.error.replace(/^Dockerfile, line \d+: /, '')
     const range = result.line === undefined ? undefined : rangeOf(text, result.line)
     return [{ tone: 'bad', text: message, range, outcome: 'not built' }]
   }
-  const note = ({ line, text: noteText }: LineNote): Message => ({
+  const note = ({ line, text: noteText }: DockerfileNote): EditorMessage => ({
     tone: 'note',
     text: noteText,
     range: rangeOf(text, line),

@@ -15,11 +15,11 @@ import {
 } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
 import { actingUserStore } from '../../session/work/acting-user'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 import { problemsOf } from './problems'
-import type { Plan } from './submit'
+import type { ApplyPlan } from './submit'
 
-interface DryRun extends Pick<Plan, 'objects' | 'locate'> {
+interface DryRun extends Pick<ApplyPlan, 'objects' | 'locate'> {
   /** The outcomes of a dry-run Apply, which give each object's API path. */
   readonly outcomes: readonly ObjectOutcome[]
 }
@@ -29,7 +29,7 @@ export async function checkCreation(
   session: Session,
   deleted: readonly KubeObject[],
   { objects, locate, outcomes }: DryRun,
-): Promise<readonly Message[]> {
+): Promise<readonly EditorMessage[]> {
   const paths = new Set(deleted.map(pathOf))
   const failed: ObjectOutcome[] = []
   for (const { index, name, path = '' } of outcomes) {

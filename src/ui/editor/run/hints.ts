@@ -1,7 +1,7 @@
 import { closestWord } from '#engine/std/closest-word'
 import { childAt } from '#engine/std/plain-object'
 import { CURLY_QUOTES } from '#manifest/parse/curly-quotes'
-import type { FieldPath, FieldProblem } from '#manifest/parse/field-path'
+import type { YamlPath, FieldProblem } from '#manifest/parse/field-path'
 import {
   definitionOf,
   resolveNode,
@@ -75,19 +75,19 @@ const COMPOSE_VOLUME =
   "That is Docker Compose's form. Use volumeMounts in the container, and volumes in the pod."
 
 /** Whether the path leads to, or into, a list of volumes with an item such as `./data:/data`. */
-function isComposeVolume(path: FieldPath, object: unknown): boolean {
+function isComposeVolume(path: YamlPath, object: unknown): boolean {
   const end = path.findLastIndex((step) => step === 'volumes' || step === 'volumeMounts') + 1
   const list = end > 0 && path.slice(0, end).reduce<unknown>(childAt, object)
   return Array.isArray(list) && list.some((item) => typeof item === 'string' && item.includes(':/'))
 }
 
 /** Names the field that would own an unknown field if that were indented differently, if any. */
-function ownerNear(path: FieldPath, object: unknown, schema: SchemaData): string | undefined {
+function ownerNear(path: YamlPath, object: unknown, schema: SchemaData): string | undefined {
   const name = String(path.at(-1))
   const parent = path.slice(0, -1)
-  const keysAt = (at: FieldPath) => Object.keys(Object(at.reduce<unknown>(childAt, object)))
+  const keysAt = (at: YamlPath) => Object.keys(Object(at.reduce<unknown>(childAt, object)))
   // The line above ends the previous field, and also the last field of each level within that.
-  const deeper: FieldPath[] = []
+  const deeper: YamlPath[] = []
   let key = keysAt(parent)[keysAt(parent).indexOf(name) - 1]
   for (let at = parent; key !== undefined; key = keysAt(at).at(-1)) {
     at = [...at, /^\d+$/.test(key) ? Number(key) : key]
@@ -105,7 +105,7 @@ function ownerNear(path: FieldPath, object: unknown, schema: SchemaData): string
 }
 
 /** Returns the field names that the schema allows next to the field at `path`. */
-function siblingFields(path: FieldPath, object: unknown, schema: SchemaData): readonly string[] {
+function siblingFields(path: YamlPath, object: unknown, schema: SchemaData): readonly string[] {
   const { apiVersion, kind } = object as { readonly apiVersion?: string; readonly kind?: string }
   const root = definitionOf(schema, apiVersion ?? '', kind ?? '')
   const parent = path.slice(0, -1).reduce<SchemaNode | undefined>((node, step) => {

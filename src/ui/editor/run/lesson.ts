@@ -1,9 +1,9 @@
 // The editor's actions on a tab that holds a lesson.
 import type { Problem } from '#teaching/lessons/format/lesson'
 import type { Page } from '../../session/owners/page'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 
-function problemMessages(text: string, problems: readonly Problem[]): readonly Message[] {
+function problemMessages(text: string, problems: readonly Problem[]): readonly EditorMessage[] {
   const lines = text.split('\n')
   return problems.map(({ line, message }) => {
     const endColumn = (lines[line - 1]?.length ?? 0) + 1
@@ -12,7 +12,7 @@ function problemMessages(text: string, problems: readonly Problem[]): readonly M
   })
 }
 
-const failure = (verb: string, error: unknown): Message => ({
+const failure = (verb: string, error: unknown): EditorMessage => ({
   tone: 'bad',
   text: `Couldn't ${verb} the lesson: ${error instanceof Error ? error.message : error}`,
   outcome: 'failed',
@@ -23,7 +23,7 @@ export async function testLessonTab(
   text: string,
   signal: AbortSignal,
   onProgress: (playsDone: number, playsTotal: number) => void,
-): Promise<readonly Message[]> {
+): Promise<readonly EditorMessage[]> {
   try {
     const problems = await (await page.features.loadAuthorTools!()).test(text, signal, onProgress)
     if (problems.length > 0) return problemMessages(text, problems)
@@ -34,7 +34,7 @@ export async function testLessonTab(
   }
 }
 
-export async function openLessonTab(page: Page, text: string): Promise<readonly Message[]> {
+export async function openLessonTab(page: Page, text: string): Promise<readonly EditorMessage[]> {
   try {
     return problemMessages(text, (await page.features.loadAuthorTools!()).open(text))
   } catch (error) {

@@ -3,7 +3,7 @@ import { formatCommandLine } from '#engine/std/command-line'
 import { withSecondApply } from '#manifest/parse/new-definitions'
 import { type SimulatedProgram, startProgram } from '../../commands/kubectl'
 import { parseStderr } from '../../commands/program'
-import type { ManifestObject, Write } from '../../commands/review/write'
+import type { ReviewedObject, ReviewedWrite } from '../../commands/review/write'
 import { shellHistoryStore } from '../../commands/shell/shell-history'
 import { pullerOf, syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Page } from '../../session/owners/page'
@@ -103,7 +103,7 @@ export interface KubectlResult {
 }
 
 interface RunManifestOptions {
-  readonly objects: readonly ManifestObject[]
+  readonly objects: readonly ReviewedObject[]
   readonly signal: AbortSignal
   readonly staysPaused?: boolean | undefined
   onOutcome(count: number): void
@@ -157,8 +157,8 @@ export async function runManifest(
 function writeFor(
   action: ManifestAction,
   source: ManifestSource,
-  objects: readonly ManifestObject[],
-): Write {
+  objects: readonly ReviewedObject[],
+): ReviewedWrite {
   const { verb, flags } = commands[action]
   const args = [verb, '-f', '-', ...flags, ...(verb === 'delete' ? ['--ignore-not-found'] : [])]
   // An app's files exist only in a simulated cluster.

@@ -12,12 +12,12 @@ import { hidesExplanations, spoilersStore } from '../../session/teaching/spoiler
 import { showDetails } from '../../session/view/ui-state'
 import { correctionOf } from '../edits/correction'
 import { activeTab, tabsStore } from '../tabs/tabs'
-import { type FileRange, type Message, needsAttention, UNFOLDED_OBJECTS_MAX } from './message'
+import { type FileRange, type EditorMessage, needsAttention, UNFOLDED_OBJECTS_MAX } from './message'
 
 const RecreateButton = lazyComponent(() => import('./recreate-button'))
 
 interface Props {
-  readonly messages: readonly Message[]
+  readonly messages: readonly EditorMessage[]
   /** The height of the editor's panel, in pixels. Undefined until it has been laid out. */
   readonly panelHeight: number | undefined
   onGoTo(range: FileRange): void
@@ -131,7 +131,7 @@ export function MessageList({
 }
 
 interface ItemProps extends Pick<Props, 'onGoTo' | 'onCreateNamespace' | 'onRecreate'> {
-  readonly message: Message
+  readonly message: EditorMessage
 }
 
 function MessageItem({ message, onGoTo, onCreateNamespace, onRecreate }: ItemProps) {
@@ -192,7 +192,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace, onRecreate }: ItemPro
   )
 }
 
-function SpellingButton({ message: { typo, range } }: { readonly message: Message }) {
+function SpellingButton({ message: { typo, range } }: { readonly message: EditorMessage }) {
   const session = useSession()
   const tab = tabsStore.use(activeTab)
   const isHidden = spoilersStore.use(hidesExplanations)
@@ -203,7 +203,7 @@ function SpellingButton({ message: { typo, range } }: { readonly message: Messag
 }
 
 /** Counts messages by outcome, for example `2 created, 1 refused`. */
-export function summarizeMessages(messages: readonly Message[]): string {
+export function summarizeMessages(messages: readonly EditorMessage[]): string {
   const counts = new Map<string, number>()
   for (const { outcome, count = 1 } of messages)
     if (outcome) counts.set(outcome, (counts.get(outcome) ?? 0) + count)

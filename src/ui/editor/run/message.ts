@@ -9,7 +9,7 @@ export type FileRange = TextRange & { readonly file?: string | undefined }
  * One line in the results of an editor action. The `note` tone is for warnings, such as a field
  * that is stored but not simulated.
  */
-export interface Message extends Pick<FieldProblem, 'typo'> {
+export interface EditorMessage extends Pick<FieldProblem, 'typo'> {
   readonly tone: 'good' | 'plain' | 'bad' | 'note'
   readonly text: string
   /** The API server's message without the editor's hint. Undefined for other messages. */
@@ -31,7 +31,7 @@ export interface Message extends Pick<FieldProblem, 'typo'> {
 }
 
 /** Whether the results hold an error or a warning, and so must stay until the user clears them. */
-export function needsAttention(messages: readonly Message[]): boolean {
+export function needsAttention(messages: readonly EditorMessage[]): boolean {
   return messages.some(({ tone }) => tone === 'bad' || tone === 'note')
 }
 

@@ -3,7 +3,7 @@ import { composeAdvice, isComposeText } from '#engine/import-export/app/compose'
 import type { ManifestDocument, ManifestError, TextRange } from '#manifest/parse/parse-manifest'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { LineSpan } from '../text/text-editor'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 
 /** One object of a manifest, with its position in the text. */
 export interface LocatedObject {
@@ -26,7 +26,7 @@ export type ParseObjectsResult =
       /** The full line span of the selected documents. Undefined if the whole manifest is used. */
       readonly lines?: LineSpan
     }
-  | { readonly ok: false; readonly messages: readonly Message[] }
+  | { readonly ok: false; readonly messages: readonly EditorMessage[] }
 
 /**
  * Parses a manifest and returns its objects, or only those in the documents that `span` overlaps. A
@@ -63,12 +63,12 @@ export async function syntaxMessages(
   client: Pick<ManifestClient, 'review'>,
   text: string,
   errors: readonly ManifestError[],
-): Promise<readonly Message[]> {
+): Promise<readonly EditorMessage[]> {
   if (errors.length === 0) return []
   return (await import('../repair/review-errors')).reviewSyntaxErrors(client, text, errors)
 }
 
-export function refuse(errors: readonly Message[]): Extract<ParseObjectsResult, { ok: false }> {
+export function refuse(errors: readonly EditorMessage[]): Extract<ParseObjectsResult, { ok: false }> {
   return { ok: false, messages: [...errors, { tone: 'plain', text: 'Nothing was applied.' }] }
 }
 

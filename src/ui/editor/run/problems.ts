@@ -4,12 +4,12 @@ import { loadSchema } from '#manifest/parse/kubernetes-schema'
 import { definitionIn } from '#manifest/parse/new-definitions'
 import type { FieldRef } from '#manifest/protocol'
 import { withHint } from './hints'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 import type { LocatedObject } from './objects'
 
 export type FieldLocation = FieldRef & Pick<LocatedObject, 'file'>
 
-interface Problem extends Pick<Message, 'typo' | 'immutablePath' | 'bareText'> {
+interface Problem extends Pick<EditorMessage, 'typo' | 'immutablePath' | 'bareText'> {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
   readonly location: FieldLocation

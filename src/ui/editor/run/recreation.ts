@@ -13,7 +13,7 @@ import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { kindOfPlural, partsOfPath } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
 import { checkCreation } from './check-creation'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 import { type SubmitOptions, submit } from './submit'
 
 export interface Recreation {
@@ -91,9 +91,9 @@ const mounts = (pod: Pod, claim: string): boolean =>
   (pod.spec.volumes ?? []).some((volume) => claimNameOf(pod, volume) === claim)
 
 /** `deleted` is the object's title. `messages` replace the editor's, and are undefined to keep those. */
-type Deletion = { readonly deleted: string } | { readonly messages?: readonly Message[] }
+type Deletion = { readonly deleted: string } | { readonly messages?: readonly EditorMessage[] }
 
-const NOTHING_DELETED: Message = { tone: 'plain', text: 'Nothing was deleted or applied.' }
+const NOTHING_DELETED: EditorMessage = { tone: 'plain', text: 'Nothing was deleted or applied.' }
 
 /**
  * Deletes the object at an API path, if the manifest would then create it again and the user accepts
@@ -135,7 +135,7 @@ async function findRefusals(
   session: Session,
   { path, recreation }: { readonly path: string; readonly recreation: Recreation },
   options: Omit<SubmitOptions, 'action'>,
-): Promise<readonly Message[]> {
+): Promise<readonly EditorMessage[]> {
   const dryRun = await submit(session, { ...options, action: 'dry-run' })
   if (dryRun.immutablePaths.includes(path))
     return checkCreation(session, recreation.deleted, { ...options, outcomes: dryRun.outcomes })

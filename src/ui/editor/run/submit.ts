@@ -10,12 +10,12 @@ import { type Session, timeOf } from '../../session/owners/session'
 import { arrangementStore } from '../../session/view/arrangement-state'
 import { notify } from '../../session/view/ui-state'
 import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
-import type { FileRange, Message } from './message'
+import type { FileRange, EditorMessage } from './message'
 import type { LocatedObject } from './objects'
 import { type FieldLocation, problemsOf } from './problems'
 
 /** What kubectl will read: a tab, or an app. */
-export interface Plan {
+export interface ApplyPlan {
   readonly manifest: ManifestSource
   /** In kubectl's order. An object appears twice if its file is passed twice. */
   readonly objects: readonly LocatedObject[]
@@ -24,7 +24,7 @@ export interface Plan {
   locate(fields: readonly FieldLocation[]): Promise<readonly (FileRange | undefined)[]>
 }
 
-export interface SubmitOptions extends Omit<Plan, 'sources'> {
+export interface SubmitOptions extends Omit<ApplyPlan, 'sources'> {
   readonly action: ManifestAction
   /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
@@ -53,7 +53,7 @@ export interface Preview {
 }
 
 export interface Submission {
-  readonly messages: readonly Message[]
+  readonly messages: readonly EditorMessage[]
   readonly previews: readonly Preview[]
   /** The objects that the API server accepted. */
   readonly accepted: readonly LocatedObject[]
@@ -127,7 +127,7 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
       !isDeclined
         ? [SECOND_APPLY]
         : []),
-      ...warnings.map((text): Message => ({ tone: 'note', text })),
+      ...warnings.map((text): EditorMessage => ({ tone: 'note', text })),
     ],
     previews: succeeded.flatMap((outcome) => previewOf(outcome, objects)),
     accepted: succeeded.flatMap(({ index }) => objects[index] ?? []),
@@ -137,7 +137,7 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
 }
 
 /** Replaces the errors of the objects in a missing namespace with one, at the first object. */
-function mergeMissingNamespaces(errors: readonly Message[]): readonly Message[] {
+function mergeMissingNamespaces(errors: readonly EditorMessage[]): readonly EditorMessage[] {
   const groups = groupBy(
     errors,
     (error) => /namespaces "[^"]*" not found$/.exec(error.text)?.[0] ?? error,
@@ -155,19 +155,19 @@ function newDefinitions(session: Session, objects: readonly LocatedObject[]): re
   return used.filter((name) => !session.cluster.definitions.get(name))
 }
 
-const NOTHING_CHANGED: Message = { tone: 'plain', text: 'That was a dry run. Nothing was changed.' }
+const NOTHING_CHANGED: EditorMessage = { tone: 'plain', text: 'That was a dry run. Nothing was changed.' }
 
-const SECOND_APPLY: Message = {
+const SECOND_APPLY: EditorMessage = {
   tone: 'plain',
   text: 'kubectl looks up all kinds before it creates a CRD. So Apply waited for the CRD, and ran kubectl apply again.',
 }
 
-const canceledMessage = (done: number, all: number): Message => ({
+const canceledMessage = (done: number, all: number): EditorMessage => ({
   tone: 'plain',
   text: `Canceled after ${done} of ${all} objects. The rest weren't applied.`,
 })
 
-const notFoundMessage = ({ name = '' }: ObjectOutcome): Message => ({
+const notFoundMessage = ({ name = '' }: ObjectOutcome): EditorMessage => ({
   tone: 'plain',
   text: `${name} not found`,
   outcome: 'not found',
@@ -190,13 +190,13 @@ const NOTE_OUTCOMES = {
  * Converts notes about manifest fields, such as "not simulated", to at most `NOTES_MAX` messages
  * plus a count of the rest. Identical notes are merged.
  */
-export function noteMessages(notes: readonly Note[]): readonly Message[] {
+export function noteMessages(notes: readonly Note[]): readonly EditorMessage[] {
   const byField = new Map<string, Note[]>()
   for (const note of notes) {
     const key = `${note.field} ${note.fact}`
     byField.set(key, [...(byField.get(key) ?? []), note])
   }
-  const messages = [...byField.values()].map(([first, ...others]): Message => {
+  const messages = [...byField.values()].map(([first, ...others]): EditorMessage => {
     const times = others.length > 0 ? ` (${others.length + 1} times)` : ''
     const { field, fact, sentence, range } = first!
     return {
@@ -209,14 +209,14 @@ export function noteMessages(notes: readonly Note[]): readonly Message[] {
   const more = messages.length - NOTES_MAX
   if (more <= 0) return messages
   const text = `${more} more notes. The editor marks them in the text.`
-  const rest: Message = { tone: 'note', text }
+  const rest: EditorMessage = { tone: 'note', text }
   return [...messages.slice(0, NOTES_MAX), rest]
 }
 
 function messageOf(
   { name = '', operation: verb = '', path }: ObjectOutcome,
   action: ManifestAction,
-): Message {
+): EditorMessage {
   const changed = verb !== 'unchanged'
   if (action === 'dry-run' || action === 'delete-preview') {
     return {

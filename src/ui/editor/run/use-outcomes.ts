@@ -6,27 +6,27 @@ import { announce } from '../../session/view/announce'
 import type { Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import type { TextEditor, TextMark } from '../text/text-editor'
-import type { Message } from './message'
+import type { EditorMessage } from './message'
 import { summarizeMessages } from './message-list'
 import type { Preview } from './submit'
 
 /** All tabs of an app share their results. */
 export const outcomeKeyOf = ({ id, app }: Tab): string => (app ? `${app}/` : id)
 
-export interface Outcome {
-  readonly messages: readonly Message[]
+export interface TabOutcome {
+  readonly messages: readonly EditorMessage[]
   readonly previews?: readonly Preview[]
   /** The narrator's sentence. Undefined unless the action was an Apply, and it failed. */
   readonly failure?: string | undefined
 }
 
 /** The results of the latest editor action in each tab, by `outcomeKeyOf`. The latest is last. */
-export type Outcomes = ReadonlyMap<string, Outcome>
+export type Outcomes = ReadonlyMap<string, TabOutcome>
 
 export type SetOutcome = (
   tab: string,
-  messages: readonly Message[],
-  details?: Omit<Outcome, 'messages'>,
+  messages: readonly EditorMessage[],
+  details?: Omit<TabOutcome, 'messages'>,
 ) => void
 
 /**
@@ -58,7 +58,7 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
     for (const [tab, lines] of historyAtError.current) if (lines !== typedLines) setOutcome(tab, [])
   }, [stepsDone, setOutcome])
   // An app's file gets its marks when its tab is shown, and only once, because edits clear them.
-  const marked = useRef(new Map<string, readonly Message[] | undefined>())
+  const marked = useRef(new Map<string, readonly EditorMessage[] | undefined>())
   const active = tabsStore.use((state) => state.active)
   useEffect(() => {
     const tab = activeTab(tabsStore(page).getState())
@@ -71,7 +71,7 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
   return [outcomes, setOutcome]
 }
 
-const errorMarks = (messages: readonly Message[]): readonly TextMark[] =>
+const errorMarks = (messages: readonly EditorMessage[]): readonly TextMark[] =>
   messages.flatMap(({ tone, text, range }) =>
     tone === 'bad' && range ? [{ range, message: text }] : [],
   )
@@ -80,14 +80,14 @@ const errorMarks = (messages: readonly Message[]): readonly TextMark[] =>
  * Formats results for a screen reader: the only message, or the summary followed by the first
  * error and its line.
  */
-function formatAnnouncement(messages: readonly Message[], failure?: string): string {
+function formatAnnouncement(messages: readonly EditorMessage[], failure?: string): string {
   const [first] = messages
   const bad = messages.find(({ tone }) => tone === 'bad')
   if (messages.length === 1 && first && !failure) return withLine(first)
   return `${failure ?? `${summarizeMessages(messages)}.`} ${bad ? withLine(bad) : ''}`
 }
 
-function withLine({ tone, range, text }: Message): string {
+function withLine({ tone, range, text }: EditorMessage): string {
   if (tone !== 'bad' || !range) return text
   return `Line ${range.startLine}${range.file ? ` of ${range.file}` : ''}: ${text}`
 }

@@ -29,11 +29,11 @@ import { KIND_NEEDS, textKind } from '../text/text-kind'
 import { buildImage, suggestedImageName } from './build'
 import { visitExample } from './example-visitors'
 import { openLessonTab, testLessonTab } from './lesson'
-import { type Message, needsAttention } from './message'
+import { type EditorMessage, needsAttention } from './message'
 import { parseManifestObjects, syntaxMessages } from './objects'
 import {
   noteMessages,
-  type Plan,
+  type ApplyPlan,
   type Preview,
   type Submission,
   type SubmitOptions,
@@ -43,7 +43,7 @@ import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
 import { type Outcomes, outcomeKeyOf, type SetOutcome, useOutcomes } from './use-outcomes'
 
 interface ActionInput
-  extends Plan,
+  extends ApplyPlan,
     Pick<SubmitOptions, 'deleted' | 'isFollowed' | 'whyFinal' | 'startedAt'> {
   /** The key of the action's outcome. */
   readonly tab: string
@@ -116,7 +116,7 @@ export function useRuns(
   }
 
   /** A repeated key may be why its object was refused. Other notes are about stored fields. */
-  const notesOn = async ({ sources }: Plan, accepted: Plan['objects']) => {
+  const notesOn = async ({ sources }: ApplyPlan, accepted: ApplyPlan['objects']) => {
     const all: Note[] = []
     for (const { path: file, text } of sources) {
       const { notes } = await manifestNotes(session, client, text)
@@ -130,7 +130,7 @@ export function useRuns(
   }
 
   /** Acts on the whole app of a tab, unless the user has selected some of the tab's documents. */
-  const planOf = async (tab: Tab): Promise<Plan | { readonly messages: readonly Message[] }> => {
+  const planOf = async (tab: Tab): Promise<ApplyPlan | { readonly messages: readonly EditorMessage[] }> => {
     const text = editor.current?.text() ?? tab.text
     const span = selectedSpan(text, editor.current?.selection())
     const app = appOf(chartsStore(page.run).getState(), tab.app)
@@ -142,7 +142,7 @@ export function useRuns(
     const parsed = await parseManifestObjects(client, text, span)
     if (!parsed.ok) return parsed
     const { objects, lines } = parsed
-    const locate: Plan['locate'] = (fields) => client.locate(fields)
+    const locate: ApplyPlan['locate'] = (fields) => client.locate(fields)
     return { objects, manifest: { name: tab.name, text, lines }, sources: [{ text }], locate }
   }
 
@@ -285,7 +285,7 @@ async function openLesson(page: Page, setOutcome: SetOutcome): Promise<void> {
   setOutcome(id, await openLessonTab(page, text))
 }
 
-async function reviewed(context: ReviewContext, { sources }: Plan, messages: readonly Message[]) {
+async function reviewed(context: ReviewContext, { sources }: ApplyPlan, messages: readonly EditorMessage[]) {
   if (!messages.some(({ bareText }) => bareText)) return messages
   return (await import('../repair/review-refusals')).reviewRefusals(context, sources, messages)
 }
@@ -297,8 +297,8 @@ function uncoverStage(page: Page): void {
 
 /** Sums up an Apply for the narrator. Undefined if it had no error. */
 function failureText(
-  messages: readonly Message[],
-  { name, objects = [], accepted = [] }: Pick<ActionInput, 'name'> & Partial<Plan & Submission>,
+  messages: readonly EditorMessage[],
+  { name, objects = [], accepted = [] }: Pick<ActionInput, 'name'> & Partial<ApplyPlan & Submission>,
 ): string | undefined {
   if (!messages.some(({ tone }) => tone === 'bad')) return undefined
   // kubectl stops at some errors, so an object can be left out without an error of its own.

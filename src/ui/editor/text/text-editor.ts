@@ -25,7 +25,7 @@ export function rangeOfEdit({ line }: LineEdit, text: string): TextRange {
 }
 
 /** The repair of a slip, or a suggested value. */
-export interface Offer {
+export interface LineOffer {
   readonly isRepair: boolean
   /** The lines of its document. */
   readonly lines: LineSpan
@@ -80,7 +80,7 @@ export interface NoteSurface {
 }
 
 /** The plain editor's state, with which Monaco continues. */
-export interface Handover {
+export interface EditorState {
   readonly tab: string
   /** The tab's text before its edits in the plain editor, which one undo in Monaco restores. */
   readonly firstText: string
@@ -131,7 +131,7 @@ export interface TextEditor {
   /** Underlines fields that have a note, such as those that are stored but not simulated. */
   markNotes(tab: string, marks: readonly TextMark[]): void
   /** Marks the lines of the active tab that have an offer. Undefined for the textarea. */
-  markOffers?(offers: readonly Offer[]): void
+  markOffers?(offers: readonly LineOffer[]): void
   /** Replaces the graph's marks in the active tab. */
   markLines(marks: LineMarks): void
   /** Scrolls to lines, without moving the cursor or the focus. */
@@ -148,9 +148,9 @@ export interface TextEditor {
   /** Undefined for Monaco. */
   setReadOnly?(isReadOnly: boolean): void
   /** Undefined for Monaco. */
-  handOver?(): Handover
+  handOver?(): EditorState
   /** Undefined for the textarea. */
-  takeOver?(handover: Handover): void
+  takeOver?(handover: EditorState): void
   dispose(): void
 }
 

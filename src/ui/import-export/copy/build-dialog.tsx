@@ -5,14 +5,14 @@ import { DialogFrame } from '../../base/controls/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { ErrorNote } from '../error-note'
-import { Progress, type ProgressState } from '../progress'
+import { Progress, type TransferProgress } from '../progress'
 import { messageOf } from '../transfer-client'
 import { buildCopy } from './build-copy'
-import { type BuildRequest, copyBuildStore } from './copy-state'
+import { type CopyBuildRequest, copyBuildStore } from './copy-state'
 import { receiveCopy } from './handoff'
 
 /** Each phase fills half of the progress bar. */
-function progressOf({ phase, done, total }: CopyProgress): ProgressState {
+function progressOf({ phase, done, total }: CopyProgress): TransferProgress {
   const counts = `${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`
   const half = done / (total || 1) / 2
   return phase === 'creating'
@@ -23,9 +23,9 @@ function progressOf({ phase, done, total }: CopyProgress): ProgressState {
 const close = (page: Page) => copyBuildStore(page.shown).setState({ request: undefined })
 
 /** Builds a copy and shows its progress. Closing the dialog cancels the copy. */
-export default function BuildDialog({ request }: { readonly request: BuildRequest }) {
+export default function BuildDialog({ request }: { readonly request: CopyBuildRequest }) {
   const page = usePage()
-  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…' })
+  const [progress, setProgress] = useState<TransferProgress>({ label: 'Reading…' })
   const [error, setError] = useState<string>()
   useEffect(() => {
     const closed = new AbortController()

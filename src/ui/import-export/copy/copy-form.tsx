@@ -3,7 +3,7 @@ import type { CopyPlan, UnreadResource } from '#engine/import-export/copy/plan'
 import type { NamespaceChoice } from '#engine/import-export/copy/sources'
 import { ErrorNote } from '../error-note'
 import { NamespacePicker } from '../namespace-picker'
-import { Progress, type ProgressState } from '../progress'
+import { Progress, type TransferProgress } from '../progress'
 import { messageOf, TransferClient } from '../transfer-client'
 import { ReportSections } from './report-sections'
 
@@ -11,7 +11,7 @@ interface ReadContext {
   /** The worker to which the objects are added. */
   readonly client: TransferClient
   readonly signal: AbortSignal
-  onProgress(progress: ProgressState): void
+  onProgress(progress: TransferProgress): void
 }
 
 /** Reads what only the chosen namespaces need, and returns everything that couldn't be read. */
@@ -38,7 +38,7 @@ interface Props {
 /** Reads the source of a copy, then lets the user choose namespaces and previews the report. */
 export function CopyForm({ read, renderStart, children }: Props) {
   const [source, setSource] = useState<Source | Error>()
-  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…' })
+  const [progress, setProgress] = useState<TransferProgress>({ label: 'Reading…' })
   useEffect(() => {
     const closed = new AbortController()
     const { signal } = closed
@@ -75,7 +75,7 @@ interface Preview {
   readonly plan: CopyPlan | Error
 }
 
-type PlanProps = Omit<Props, 'read'> & { readonly source: Source; readonly progress: ProgressState }
+type PlanProps = Omit<Props, 'read'> & { readonly source: Source; readonly progress: TransferProgress }
 
 function PlanForm({ source, progress, renderStart, children }: PlanProps) {
   const { client, finish, namespaces: choices } = source

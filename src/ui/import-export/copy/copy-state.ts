@@ -11,10 +11,10 @@ export interface PlannedCopy {
 }
 
 /** A copy to build: either the plan itself, or the id under which another tab offers it. */
-export type BuildRequest = PlannedCopy | { readonly handoffId: string }
+export type CopyBuildRequest = PlannedCopy | { readonly handoffId: string }
 
 /** `request` is undefined unless a copy is being built. */
-export const copyBuildStore = sessionStore<{ readonly request?: BuildRequest | undefined }>(
+export const copyBuildStore = sessionStore<{ readonly request?: CopyBuildRequest | undefined }>(
   () => ({}),
 )
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Call } from '#engine/lab/calls/call'
+import type { ServiceCall } from '#engine/lab/calls/call'
 import { ManualLink } from '../../base/controls/manual-link'
 import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { type GraphEdge, type GraphNode, problemText } from '../../kinds/graph/graph'
@@ -15,7 +15,7 @@ import { PanelFrame } from '../panel-frame'
 import { Actions, type Fact, Facts, Section, StatusSummary, SubjectLink } from '../parts'
 import { CallSource } from './call-source'
 
-const BASES: { readonly [type in Call['source']['type']]: string } = {
+const BASES: { readonly [type in ServiceCall['source']['type']]: string } = {
   annotation: "The pod's annotation lists this call.",
   demo: "This call is a guess from Kubarium's table of well-known demos.",
   variable: 'This call is a guess from an environment variable.',
@@ -109,7 +109,7 @@ function wordOf({ call }: GraphEdge, isSimulated: boolean): string {
   return isSimulated ? `${basis}, not simulated` : basis
 }
 
-function effectOf({ target, isOptional }: Call, caller: string): string {
+function effectOf({ target, isOptional }: ServiceCall, caller: string): string {
   if (target.type === 'not simulated')
     return "No pod serves this host, so the call isn't made and fails nothing."
   return isOptional

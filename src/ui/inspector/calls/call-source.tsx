@@ -1,6 +1,6 @@
 import { FileCode2 } from 'lucide-react'
 import { callsAnnotation, formatCalls } from '#engine/lab/calls/annotation'
-import type { Call } from '#engine/lab/calls/call'
+import type { ServiceCall } from '#engine/lab/calls/call'
 import { Button } from '../../base/controls/button'
 import type { GraphEdge } from '../../kinds/graph/graph'
 import { useField } from '../manifest-quote'
@@ -37,7 +37,7 @@ export function CallSource({ edge: { call, origin } }: { readonly edge: GraphEdg
   )
 }
 
-function lineOf(call: Call): string | undefined {
+function lineOf(call: ServiceCall): string | undefined {
   const { source } = call
   if (source.type === 'annotation') return `${callsAnnotation}: ${formatCalls([call])}`
   return source.type === 'demo' ? undefined : source.line

@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import type { Pod } from '#engine/api/generated/core-v1'
-import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
+import type { InspectedDecision } from '#engine/lab/inspections/inspection'
 import { compareNaturally } from '#engine/std/natural-order'
 import { Button } from '../../base/controls/button'
 import { clockText } from '../../base/time'
@@ -18,7 +18,7 @@ import { Breakable, ExpandableList, Hint, Section, StatusSummary, SubjectLink } 
 
 interface Props {
   readonly pod: Pod
-  readonly decision?: SchedulingDecision
+  readonly decision?: InspectedDecision
 }
 
 /**
@@ -87,7 +87,7 @@ export function Scheduling({ pod, decision }: Props) {
   )
 }
 
-function byNode(rejected: SchedulingDecision['rejected']): SchedulingDecision['rejected'] {
+function byNode(rejected: InspectedDecision['rejected']): InspectedDecision['rejected'] {
   return [...rejected].sort((a, b) => compareNaturally(a.node, b.node))
 }
 
@@ -111,7 +111,7 @@ export function NeededChanges({
   decision,
 }: {
   readonly pod: Pod
-  readonly decision: SchedulingDecision
+  readonly decision: InspectedDecision
 }) {
   const session = useSession()
   const { cluster } = session
@@ -152,7 +152,7 @@ function NeededLine({ change }: { readonly change: NeededChange }) {
   )
 }
 
-function Scores({ decision: { scores } }: { readonly decision: SchedulingDecision }) {
+function Scores({ decision: { scores } }: { readonly decision: InspectedDecision }) {
   return (
     <Section title={`Scores (${formatCount(scores.length, 'node')})`}>
       <ExpandableList items={scores} what="nodes" first={6} className="space-y-2">

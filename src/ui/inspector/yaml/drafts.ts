@@ -2,15 +2,15 @@ import type { KubeObject } from '#engine/api/object'
 import { sessionStore } from '../../session/owners/stores'
 
 /** An unsaved YAML edit, with the version of the object that it is based on. */
-export interface Draft {
+export interface YamlDraft {
   readonly text: string
   readonly base: KubeObject
 }
 
 interface Drafts {
   /** The drafts, keyed by session id and API path. */
-  readonly drafts: { readonly [key: string]: Draft }
-  save(key: string, draft: Draft): void
+  readonly drafts: { readonly [key: string]: YamlDraft }
+  save(key: string, draft: YamlDraft): void
   discard(key: string): void
 }
 

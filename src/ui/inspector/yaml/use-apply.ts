@@ -9,7 +9,7 @@ import { DATA_IS_GONE } from '../../commands/undo-history'
 import { partsOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { timeOf } from '../../session/owners/session'
-import { type Draft, draftsStore } from './drafts'
+import { type YamlDraft, draftsStore } from './drafts'
 import { errorMessagesOf, kubectlName, updateBody } from './yaml-text'
 
 export type ApplyOutcome =
@@ -21,7 +21,7 @@ export type ApplyOutcome =
 
 interface Apply {
   readonly outcome: ApplyOutcome
-  send(draft: Draft): Promise<void>
+  send(draft: YamlDraft): Promise<void>
   clear(): void
 }
 
@@ -34,7 +34,7 @@ export function useApply(path: string, key: string): Apply {
   const [outcome, setOutcome] = useState<ApplyOutcome>({ state: 'ready' })
   const client = useRef<ManifestClient>(undefined)
   useEffect(() => () => client.current?.close(), [])
-  const send = async ({ text, base }: Draft) => {
+  const send = async ({ text, base }: YamlDraft) => {
     setOutcome({ state: 'sending' })
     client.current ??= new ManifestClient()
     const { documents, errors: faults } = await client.current.parse(text)

@@ -5,14 +5,14 @@ import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
 import { focusIfLost } from '../restore-focus'
-import { type Draft, draftsStore } from './drafts'
+import { type YamlDraft, draftsStore } from './drafts'
 import { type ApplyOutcome, useApply } from './use-apply'
 import { changedFields, editableText } from './yaml-text'
 
 interface Props {
   readonly path: string
   readonly draftKey: string
-  readonly draft: Draft
+  readonly draft: YamlDraft
   readonly live: Exclude<LiveObjectState, { readonly state: 'loading' }>
 }
 
@@ -113,7 +113,7 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
  */
 function useConcurrentChanges(
   draftKey: string,
-  draft: Draft,
+  draft: YamlDraft,
   liveVersion: KubeObject | undefined,
 ): readonly string[] {
   const session = useSession()

@@ -5,7 +5,7 @@ import type { KubeObject } from '#engine/api/object'
 import { isDown } from '#engine/lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '#engine/lab/diagnosis/diagnosis'
 import { markedRemarksOf, shortText } from '#engine/lab/diagnosis/text'
-import type { ActionReport, Lead } from '#engine/lab/explanations/result'
+import type { ActionReport, ResultLine } from '#engine/lab/explanations/result'
 import { capitalize } from '../../base/words'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
@@ -28,7 +28,7 @@ export const reportOf = perSession(({ page, lab }) =>
     const { setup = 0 } = workshopStore(page.run).getState().progress?.preparedAt ?? {}
     if (!report || hidesExplanations(spoilers)) return undefined
     if (report.actedAt <= Math.max(spoilers.startEndedAt, setup)) return undefined
-    const shorten = <T extends Lead>(place: T): T => ({
+    const shorten = <T extends ResultLine>(place: T): T => ({
       ...place,
       text: withShortNames(place.text, machines),
       detail: spoilers.isBrief ? '' : withShortNames(place.detail, machines),

@@ -11,7 +11,7 @@ import {
 import type { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import { derive, type Source } from '../../session/sources/derive'
+import { derive, type DataSource } from '../../session/sources/derive'
 import type { Subject } from '../../session/subject'
 import { kindOf } from '../built-in-kinds'
 import type { RelatedObjects } from '../kind'
@@ -49,7 +49,7 @@ export function watchedObjects(session: Session): readonly KubeObject[] {
 }
 
 /** Returns the sources to subscribe to for changes in the result of `relatedTo`. */
-export function relatedSources(session: Session): readonly Source[] {
+export function relatedSources(session: Session): readonly DataSource[] {
   return [...ownableTables(session), storageObjectsOf(session), session.cluster.access]
 }
 

@@ -12,10 +12,10 @@ import { type Draft, lineOf, type OddLine } from '../../session/work/editor-link
 import { isSystemNamespace } from '../objects/system-namespaces'
 import { callLabel, callLinks, changeOf, type searchCalls, standInsOf } from './calls'
 import type { AppGraph, GraphEdge, GraphNode } from './graph'
-import { defaultAccountLinks, type Link, type LinkScope, linksOf } from './links'
+import { defaultAccountLinks, type GraphLink, type LinkScope, linksOf } from './links'
 import { idOf, nodeId } from './node-id'
 import { nestNodes, nodeOf, roleOf } from './nodes'
-import { type Entry, ObjectIndex } from './object-index'
+import { type GraphEntry, GraphIndex } from './object-index'
 import { plannedIndex } from './planned-objects'
 import { fenceText } from './policy-text'
 import { assignReleases } from './releases'
@@ -47,7 +47,7 @@ const byId = (a: { id: string }, b: { id: string }) => compareText(a.id, b.id)
 export function appGraph(objects: readonly KubeObject[], options: GraphOptions = {}): AppGraph {
   const { drafts = [], showSystem = false, isSimulated = true, isLoaded = () => true } = options
   const draftsById = new Map(drafts.map((draft) => [idOf(draft.object), draft]))
-  const live = new ObjectIndex(objects)
+  const live = new GraphIndex(objects)
   const manifests = drafts.map(({ object }) => object)
   const planned = drafts.length > 0 ? plannedIndex(objects, manifests) : live
   const entries = [...planned.entries.values()].filter(
@@ -129,7 +129,7 @@ export function withCalls(graph: AppGraph, calls: readonly ObservedCall[]): AppG
   return added.length === 0 ? graph : { ...graph, edges: [...graph.edges, ...added].sort(byId) }
 }
 
-function isShown(entry: Entry, showSystem: boolean): boolean {
+function isShown(entry: GraphEntry, showSystem: boolean): boolean {
   const { object, namespace } = entry
   // A release's frame stands for the Secrets with its revisions.
   if (object && storedRevision(object)) return false
@@ -137,7 +137,7 @@ function isShown(entry: Entry, showSystem: boolean): boolean {
   return object ? isUserObject(object) : !isSystemNamespace(namespace)
 }
 
-type End = Pick<Link, 'target' | 'absence' | 'mistake'>
+type End = Pick<GraphLink, 'target' | 'absence' | 'mistake'>
 
 /** Returns the node of a reference's target or, if `absence` is undefined, of some pods' owner. */
 function absentNode({ target, absence, mistake }: End, options: GraphOptions): GraphNode {
@@ -153,13 +153,13 @@ function absentNode({ target, absence, mistake }: End, options: GraphOptions): G
   }
 }
 
-type LinksById = ReadonlyMap<string, Link>
+type LinksById = ReadonlyMap<string, GraphLink>
 
 /** Returns one link for each source, relation and target, by the ID of its edge. */
 function resolve(
   scope: LinkScope,
   { hidesLooseEnds, searchCalls: search }: GraphOptions,
-): Map<string, Link> {
+): Map<string, GraphLink> {
   const { index, shown } = scope
   const sources = [...shown].flatMap((id) => index.entries.get(id) ?? [])
   const found = sources.flatMap((source) => [
@@ -168,13 +168,13 @@ function resolve(
   ])
   found.push(...defaultAccountLinks(sources, found))
   const links = hidesLooseEnds
-    ? found.flatMap(({ mistake: _, ...link }): Link[] => (link.absence === 'missing' ? [] : [link]))
+    ? found.flatMap(({ mistake: _, ...link }): GraphLink[] => (link.absence === 'missing' ? [] : [link]))
     : found
   const fences = groupBy(
     links.filter(({ relation, absence }) => relation === 'isolates' && !absence),
     ({ target }) => nodeId(target),
   )
-  const fenceTexts = new Map<Link, string>()
+  const fenceTexts = new Map<GraphLink, string>()
   for (const [id, group] of fences) {
     const policies = group.map(({ source }) => source.object as NetworkPolicy)
     const text = fenceText(index.entries.get(id)!, policies, index)
@@ -202,7 +202,7 @@ function edgesOf(
   let searches = 0
   const originLine = ({ id, path }: CallOrigin) => lineOf(drafts.get(id), path)
   const fromSource = groupBy([...planned.values()], ({ source, relation }) => source.id + relation)
-  const callFields = ({ call, origin }: Link, written: Link | undefined) =>
+  const callFields = ({ call, origin }: GraphLink, written: GraphLink | undefined) =>
     call && {
       call,
       label: callLabel(call),
@@ -210,7 +210,7 @@ function edgesOf(
       afterApply: changeOf(call, written?.call),
     }
   /** `written` is the same link in the editor's text. Undefined if the text doesn't have it. */
-  const edgeOf = (id: string, link: Link, written: Link | undefined): GraphEdge => {
+  const edgeOf = (id: string, link: GraphLink, written: GraphLink | undefined): GraphEdge => {
     const { source, target, relation, label = '', mistake } = link
     const [from, to] = [source.id, nodeId(target)]
     const isDraft = !live.has(id)
@@ -227,7 +227,7 @@ function edgesOf(
     if (!mistake) return target.type === 'Gateway' ? { ...edge, from: to, to: from } : edge
     const { brief, text, path } = mistake
     // A selector isn't at fault if it is the same in the editor, and matches a workload there.
-    const selectorOf = (one: Link) =>
+    const selectorOf = (one: GraphLink) =>
       JSON.stringify(path.reduce<unknown>(childAt, one.source.object))
     const match = (target.type === '' ? fromSource.get(from + relation) : undefined)?.find(
       (one) => drafts.has(nodeId(one.target)) && selectorOf(one) === selectorOf(link),

@@ -13,13 +13,13 @@ import type { CallEdit } from '../../session/owners/features'
 import { annotationPath, type FoundCall, searchCalls } from './calls'
 import type { AppGraph, GraphNode } from './graph'
 import { nodeId } from './node-id'
-import type { ObjectIndex } from './object-index'
+import type { GraphIndex } from './object-index'
 
 /** Returns the annotation with all of a workload's calls after an edit, or why there is none. */
 export function annotationAfter(
   workload: KubeObject,
   { to, change }: CallEdit,
-  index: ObjectIndex,
+  index: GraphIndex,
 ): { readonly value: string } | { readonly error: string } {
   const { name, namespace } = workload.metadata
   const [error] = annotationErrors(workload)

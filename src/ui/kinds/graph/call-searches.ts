@@ -1,7 +1,7 @@
 import type { KubeObject } from '#engine/api/object'
 import { BaseSource } from '../../session/sources/mutable-source'
 import { cachedSearch, type Search, searchCalls } from './calls'
-import type { ObjectIndex } from './object-index'
+import type { GraphIndex } from './object-index'
 
 /** How long the finder may run in one task. */
 const SLICE_MS = 50
@@ -13,7 +13,7 @@ const NO_CALLS: Search = { reads: [], calls: [] }
  */
 export class CallSearches extends BaseSource {
   readonly #latest = new WeakMap<KubeObject, Search>()
-  #pending: (readonly [KubeObject, ObjectIndex])[] = []
+  #pending: (readonly [KubeObject, GraphIndex])[] = []
   #timer: ReturnType<typeof setTimeout> | undefined
 
   /** Returns the search for one build of the graph. After its slice, it returns earlier results. */
@@ -33,7 +33,7 @@ export class CallSearches extends BaseSource {
     }
   }
 
-  #search(workload: KubeObject, index: ObjectIndex): Search {
+  #search(workload: KubeObject, index: GraphIndex): Search {
     const search = searchCalls(workload, index)
     this.#latest.set(workload, search)
     return search

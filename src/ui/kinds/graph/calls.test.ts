@@ -7,7 +7,7 @@ import { annotationAfter, callableServices } from './call-edit'
 import { CallSearches } from './call-searches'
 import { searchCalls, unsimulatedCalls } from './calls'
 import { toMermaid } from './mermaid'
-import { ObjectIndex } from './object-index'
+import { GraphIndex } from './object-index'
 import { plannedIndex } from './planned-objects'
 
 function make(kind: string, name: string, fields: string): KubeObject {
@@ -174,7 +174,7 @@ describe('edits', () => {
   function edit(web: KubeObject, change: CallEdit['change'], name: string) {
     const to = { id: `Service default/${name}`, namespace: 'default', name }
     const secret = make('Secret', 'a', 'stringData: {API_URL: "https://private.example.com"}')
-    return annotationAfter(web, { from: WEB, to, change }, new ObjectIndex([...backends, secret]))
+    return annotationAfter(web, { from: WEB, to, change }, new GraphIndex([...backends, secret]))
   }
 
   it.each([

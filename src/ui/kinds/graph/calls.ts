@@ -4,7 +4,7 @@ import { type KubeObject, splitKey } from '#engine/api/object'
 import { templateOf } from '#engine/explain/references/pod-template'
 import { itemsAt } from '#engine/explain/references/reference'
 import { callsAnnotation } from '#engine/lab/calls/annotation'
-import type { Call, Services } from '#engine/lab/calls/call'
+import type { ServiceCall, Services } from '#engine/lab/calls/call'
 import { findCalls } from '#engine/lab/calls/find-calls'
 import { mayCreate } from '#engine/lab/calls/operators'
 import { isStandIn } from '#engine/lab/calls/stand-in-images'
@@ -13,10 +13,10 @@ import { hasToolName } from '#engine/lab/entrances/side-tools'
 import { groupBy } from '#engine/std/group-by'
 import type { CallOrigin } from '../../session/owners/features'
 import type { AppGraph, GraphEdge } from './graph'
-import type { Link, LinkScope } from './links'
+import type { GraphLink, LinkScope } from './links'
 import { missingObject, missingPart } from './mistakes'
-import { idOf, nodeId, type ObjectName } from './node-id'
-import type { Entry, ObjectIndex } from './object-index'
+import { idOf, nodeId, type ObjectIdentifier } from './node-id'
+import type { GraphEntry, GraphIndex } from './object-index'
 
 export function annotationPath(workload: KubeObject, key = callsAnnotation): FieldPath {
   return [...(templateOf(workload)?.path ?? []), 'metadata', 'annotations', key]
@@ -29,15 +29,15 @@ export function standInsOf(object: KubeObject | undefined): readonly [Container,
 }
 
 export interface FoundCall {
-  readonly call: Call
+  readonly call: ServiceCall
   readonly origin: CallOrigin
   /** A Service, or a `Host` if the call isn't simulated. */
-  readonly target: ObjectName
+  readonly target: ObjectIdentifier
 }
 
 export interface Search {
   /** The ConfigMaps and Secrets that the finder asked for. Undefined for one that is absent. */
-  readonly reads: readonly (readonly [ObjectName, KubeObject | undefined])[]
+  readonly reads: readonly (readonly [ObjectIdentifier, KubeObject | undefined])[]
   readonly calls: readonly FoundCall[]
 }
 
@@ -48,14 +48,14 @@ export interface Search {
 const searchCache = new WeakMap<Services, WeakMap<KubeObject, readonly Search[]>>()
 
 /** Undefined if the workload, its configuration or a Service has changed since the last search. */
-export function cachedSearch(workload: KubeObject, index: ObjectIndex): Search | undefined {
+export function cachedSearch(workload: KubeObject, index: GraphIndex): Search | undefined {
   const cached = searchCache.get(index.services)?.get(workload)
-  const objectOf = (name: ObjectName) => index.entries.get(nodeId(name))?.object
+  const objectOf = (name: ObjectIdentifier) => index.entries.get(nodeId(name))?.object
   return cached?.find(({ reads }) => reads.every(([name, object]) => objectOf(name) === object))
 }
 
 /** Finds the calls of all of a workload's stand-ins. */
-export function searchCalls(workload: KubeObject, index: ObjectIndex): Search {
+export function searchCalls(workload: KubeObject, index: GraphIndex): Search {
   const search = cachedSearch(workload, index) ?? runSearch(workload, index)
   const searches = searchCache.get(index.services) ?? new WeakMap<KubeObject, readonly Search[]>()
   const others = searches.get(workload)?.filter((other) => other !== search) ?? []
@@ -63,7 +63,7 @@ export function searchCalls(workload: KubeObject, index: ObjectIndex): Search {
   return search
 }
 
-function runSearch(workload: KubeObject, { services, entries }: ObjectIndex): Search {
+function runSearch(workload: KubeObject, { services, entries }: GraphIndex): Search {
   const { namespace = '' } = workload.metadata
   const reads: Search['reads'][number][] = []
   const read = (type: string) => (name: string) => {
@@ -87,7 +87,7 @@ function runSearch(workload: KubeObject, { services, entries }: ObjectIndex): Se
 }
 
 /** Returns the field that names a call's host, or has its mistake. `container` is the caller's path. */
-export function originOf(call: Call, workload: KubeObject, container: FieldPath): CallOrigin {
+export function originOf(call: ServiceCall, workload: KubeObject, container: FieldPath): CallOrigin {
   const { source, target } = call
   const { namespace = '' } = workload.metadata
   const id = idOf(workload)
@@ -102,15 +102,15 @@ export function originOf(call: Call, workload: KubeObject, container: FieldPath)
 
 /** Returns a link for each call of a workload, the required calls first. */
 export function callLinks(
-  source: Entry,
+  source: GraphEntry,
   { index, isLoaded }: LinkScope,
   search: typeof searchCalls,
-): readonly Link[] {
+): readonly GraphLink[] {
   if (!source.object || !templateOf(source.object)) return []
   const { reads, calls } = search(source.object, index)
   // Configuration that the page hasn't loaded may override what the finder saw.
   const isSure = reads.every(([{ type, namespace }, object]) => object || isLoaded(type, namespace))
-  const links = calls.map(({ call, origin, target }): Link => {
+  const links = calls.map(({ call, origin, target }): GraphLink => {
     const link = { source, target, relation: 'calls', call, origin } as const
     const { type } = call.target
     if (type === 'service') return link
@@ -135,7 +135,7 @@ export function callLinks(
 }
 
 /** Describes a call in a few words, such as `:5432, optional, guessed`. */
-export function callLabel({ port, isOptional, source, target }: Call): string {
+export function callLabel({ port, isOptional, source, target }: ServiceCall): string {
   const basis = source.type === 'annotation' ? 'annotated' : 'guessed'
   return [port && `:${port}`, isOptional && target.type !== 'not simulated' && 'optional', basis]
     .filter(Boolean)
@@ -143,7 +143,7 @@ export function callLabel({ port, isOptional, source, target }: Call): string {
 }
 
 /** Compares a live call with the same call after Apply, which is undefined if there is none. */
-export function changeOf(live: Call, planned: Call | undefined): GraphEdge['afterApply'] {
+export function changeOf(live: ServiceCall, planned: ServiceCall | undefined): GraphEdge['afterApply'] {
   if (!planned) return 'removed'
   if (planned.isOptional === live.isOptional) return undefined
   return planned.isOptional ? 'optional' : 'required'

@@ -1,6 +1,6 @@
 // The App view's model: the user's objects and their relations, as plain data.
 import type { Relation } from '#engine/explain/references/reference'
-import type { Call } from '#engine/lab/calls/call'
+import type { ServiceCall } from '#engine/lab/calls/call'
 import type { HelmRelease, HelmRevision } from '#engine/lab/inspections/helm-release'
 import type { CallOrigin } from '../../session/owners/features'
 import type { Subject } from '../../session/subject'
@@ -77,9 +77,9 @@ export interface GraphEdge {
   /** Whether the relation exists only in the editor's text. */
   readonly isDraft: boolean
   /** Makes the edge a loose end. Its target may exist, but lack a key or a port. */
-  readonly problem?: Problem | undefined
+  readonly problem?: GraphProblem | undefined
   /** A stand-in's guessed or annotated call. Undefined if the call was only observed. */
-  readonly call?: Call | undefined
+  readonly call?: ServiceCall | undefined
   /** The name that an observed call used. Undefined if it used an address, or if there is a `call`. */
   readonly host?: string | undefined
   /** The field that `call` was found in. Undefined if there is no `call`. */
@@ -88,7 +88,7 @@ export interface GraphEdge {
   readonly afterApply?: 'removed' | 'optional' | 'required' | undefined
 }
 
-export interface Problem {
+export interface GraphProblem {
   /** A few words for the stage: `No such Secret`, `No key password`. */
   readonly brief: string
   /** A sentence that names the target. */
@@ -123,6 +123,6 @@ export function objectAttribute({ kind, name }: Pick<GraphNode, 'kind' | 'name'>
 }
 
 /** Returns a problem's sentence, followed by its near match. */
-export function problemText({ text, nearMatch }: Problem): string {
+export function problemText({ text, nearMatch }: GraphProblem): string {
   return nearMatch ? `${text} Did you mean ${nearMatch}?` : text
 }

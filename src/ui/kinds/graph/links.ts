@@ -11,28 +11,28 @@ import { referencesOf } from '#engine/explain/references/references'
 import { selectorText } from '../objects/relations'
 import type { GraphEdge, Presence } from './graph'
 import {
-  type Mistake,
+  type GraphMistake,
   missingObject,
   missingPart,
   missingPermission,
   unmatchedSelector,
 } from './mistakes'
-import { nodeId, type ObjectName } from './node-id'
-import type { Entry, ObjectIndex } from './object-index'
+import { nodeId, type ObjectIdentifier } from './node-id'
+import type { GraphEntry, GraphIndex } from './object-index'
 
 /** A resolved reference. */
-export interface Link extends Pick<GraphEdge, 'call' | 'origin'> {
-  readonly source: Entry
-  readonly target: ObjectName
+export interface GraphLink extends Pick<GraphEdge, 'call' | 'origin'> {
+  readonly source: GraphEntry
+  readonly target: ObjectIdentifier
   readonly relation: Relation
   readonly label?: string | undefined
   /** Undefined if the target is in the index. */
   readonly absence?: Exclude<Presence, 'live' | 'draft'>
-  readonly mistake?: Mistake | undefined
+  readonly mistake?: GraphMistake | undefined
 }
 
 export interface LinkScope {
-  readonly index: ObjectIndex
+  readonly index: GraphIndex
   /** The IDs of the objects that have a node even if nothing refers to them. */
   readonly shown: ReadonlySet<string>
   /** The namespaces with a custom resource that isn't applied, whose operator may create pods. */
@@ -43,7 +43,7 @@ export interface LinkScope {
 /** The objects that controllers create in every namespace. */
 const NAMESPACE_DEFAULTS = ['ConfigMap kube-root-ca.crt', 'ServiceAccount default']
 
-export function* linksOf(source: Entry, scope: LinkScope): Generator<Link> {
+export function* linksOf(source: GraphEntry, scope: LinkScope): Generator<GraphLink> {
   if (!source.object) return
   for (const reference of referencesOf(source.object)) {
     if ('selector' in reference) yield* resolveSelector(source, reference, scope)
@@ -55,7 +55,7 @@ export function* linksOf(source: Entry, scope: LinkScope): Generator<Link> {
 }
 
 /** Links a binding to its users and groups. They are no references, because they aren't objects. */
-function userLinks(source: Entry): readonly Link[] {
+function userLinks(source: GraphEntry): readonly GraphLink[] {
   const { subjects = [] } = source.object as RoleBinding
   return subjects
     .filter(({ kind, name }) => name && (kind === 'User' || kind === 'Group'))
@@ -67,12 +67,12 @@ function userLinks(source: Entry): readonly Link[] {
 
 /** Links workloads to the `default` ServiceAccount that they run as, if one of `links` binds it. */
 export function defaultAccountLinks(
-  sources: readonly Entry[],
-  links: readonly Link[],
-): readonly Link[] {
+  sources: readonly GraphEntry[],
+  links: readonly GraphLink[],
+): readonly GraphLink[] {
   const grants = links.filter(({ relation }) => relation === 'grants')
   const bound = new Map(grants.map((link) => [nodeId(link.target), link]))
-  return sources.flatMap((source): Link[] => {
+  return sources.flatMap((source): GraphLink[] => {
     const grant = bound.get(`ServiceAccount ${source.namespace}/default`)
     const spec = grant && source.object && templateOf(source.object)?.spec
     if (!spec || (spec.serviceAccountName || spec.serviceAccount || 'default') !== 'default')
@@ -81,12 +81,12 @@ export function defaultAccountLinks(
   })
 }
 
-function resolveName(source: Entry, reference: NameReference, scope: LinkScope): readonly Link[] {
+function resolveName(source: GraphEntry, reference: NameReference, scope: LinkScope): readonly GraphLink[] {
   const { index, shown, isLoaded } = scope
   const { type, namespace = source.namespace, name = '', relation, label, path } = reference
   const target = { type, namespace, name }
   if (name === '' || (reference.isWeak && !shown.has(nodeId(target)))) return []
-  const link: Link = { source, target, relation, label, mistake: undefined }
+  const link: GraphLink = { source, target, relation, label, mistake: undefined }
   const found = index.entries.get(nodeId(target))
   if (found?.object) {
     if (reference.isOptional) return [link]
@@ -102,10 +102,10 @@ function resolveName(source: Entry, reference: NameReference, scope: LinkScope):
 }
 
 function resolveSelector(
-  source: Entry,
+  source: GraphEntry,
   reference: SelectorReference,
   { index, operated, isLoaded }: LinkScope,
-): readonly Link[] {
+): readonly GraphLink[] {
   const { selector, relation, label } = reference
   const { namespace } = source
   const targets = index.select(namespace, selector)
@@ -125,13 +125,13 @@ function resolveSelector(
 }
 
 /** Links a StatefulSet to the claims that exist for its `volumeClaimTemplates`. */
-function claimLinks(source: Entry, index: ObjectIndex): readonly Link[] {
+function claimLinks(source: GraphEntry, index: GraphIndex): readonly GraphLink[] {
   const templates = (source.object as StatefulSet).spec?.volumeClaimTemplates ?? []
   return templates.flatMap(({ metadata }) => {
     const prefix = `${metadata?.name}-${source.name}-`
     return index
       .list('PersistentVolumeClaim', source.namespace)
       .filter(({ name }) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)))
-      .map((target): Link => ({ source, target, relation: 'uses', label: 'as files' }))
+      .map((target): GraphLink => ({ source, target, relation: 'uses', label: 'as files' }))
   })
 }

@@ -10,11 +10,11 @@ import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
 import { closestWord } from '#engine/std/closest-word'
 import { formatList } from '../../base/words'
 import { selectorText } from '../objects/relations'
-import type { Problem } from './graph'
-import type { ObjectName } from './node-id'
-import type { Entry, ObjectIndex } from './object-index'
+import type { GraphProblem } from './graph'
+import type { ObjectIdentifier } from './node-id'
+import type { GraphEntry, GraphIndex } from './object-index'
 
-export interface Mistake extends Pick<Problem, 'brief' | 'text' | 'path' | 'misspelled'> {
+export interface GraphMistake extends Pick<GraphProblem, 'brief' | 'text' | 'path' | 'misspelled'> {
   /** Searches for a near match, which compares the name with every candidate. */
   suggest?(): string | undefined
 }
@@ -30,7 +30,7 @@ export function nearMatch(word: string, candidates: readonly string[]): string |
   return candidates.find(isAnagram) ?? closestWord(word, candidates)
 }
 
-export function missingObject(target: ObjectName, path: FieldPath, index: ObjectIndex): Mistake {
+export function missingObject(target: ObjectIdentifier, path: FieldPath, index: GraphIndex): GraphMistake {
   const { type, namespace, name } = target
   const [kind] = type.split('.')
   const elsewhere = index.list(type).find((other) => other.name === name)
@@ -50,16 +50,16 @@ export function missingObject(target: ObjectName, path: FieldPath, index: Object
   }
 }
 
-const objectsIn = ({ entries }: ObjectIndex, namespace: string) =>
+const objectsIn = ({ entries }: GraphIndex, namespace: string) =>
   [...entries.values()]
     .filter((entry) => entry.namespace === namespace)
     .flatMap(({ object, pods }) => (object ? [object, ...pods] : pods))
 
 export function unmatchedSelector(
-  source: Entry,
+  source: GraphEntry,
   { selector, path }: SelectorReference,
-  index: ObjectIndex,
-): Mistake {
+  index: GraphIndex,
+): GraphMistake {
   const { namespace } = source
   const suggest = () => {
     if (selector.matchExpressions?.length) return undefined
@@ -85,7 +85,7 @@ const suffixMatch: typeof nearMatch = (word, candidates) =>
  * Corrects a Service's selector by more than a typo. That needs more evidence: one workload has the
  * Service's name or target port, and no Service yet.
  */
-function likelySelector({ type, namespace, name, object }: Entry, index: ObjectIndex) {
+function likelySelector({ type, namespace, name, object }: GraphEntry, index: GraphIndex) {
   if (type !== 'Service') return undefined
   const { selector = {}, ports = [] } = (object as Service).spec ?? {}
   const targets = ports.map(({ port, targetPort = port }) => targetPort)
@@ -118,8 +118,8 @@ function correctSelector(selector: Labels, labels: Labels, match = nearMatch): s
 /** Returns the first key, port or listener that none of the targets has. Undefined if there is none. */
 export function missingPart(
   { parts = [] }: Pick<Reference, 'parts'>,
-  targets: readonly Entry[],
-): Mistake | undefined {
+  targets: readonly GraphEntry[],
+): GraphMistake | undefined {
   for (const part of parts) {
     const { noun, value, path } = part
     // The diagnosis knows which controller serves an Ingress, and marks such a port.
@@ -146,10 +146,10 @@ export function missingPart(
 
 /** Checks a reference of the Gateway API across namespaces. Undefined if it may be allowed. */
 export function missingPermission(
-  source: Entry,
-  target: Entry,
-  index: ObjectIndex,
-): Omit<Mistake, 'path'> | undefined {
+  source: GraphEntry,
+  target: GraphEntry,
+  index: GraphIndex,
+): Omit<GraphMistake, 'path'> | undefined {
   const { type, namespace, name } = target
   if (source.namespace === namespace || !/^Gateway$|Route$/.test(source.type)) return undefined
   if (type === 'Gateway') {

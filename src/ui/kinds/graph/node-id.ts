@@ -2,18 +2,18 @@ import type { KubeObject } from '#engine/api/object'
 import { typeOf } from '#engine/explain/references/object-type'
 
 /** Identifies an object in any API version. `namespace` is empty if it is cluster-scoped. */
-export interface ObjectName {
+export interface ObjectIdentifier {
   readonly type: string
   readonly namespace: string
   readonly name: string
 }
 
-export function nameOf(object: KubeObject): ObjectName {
+export function nameOf(object: KubeObject): ObjectIdentifier {
   const { namespace = '', name } = object.metadata
   return { type: typeOf(object), namespace, name }
 }
 
-export function nodeId({ type, namespace, name }: ObjectName): string {
+export function nodeId({ type, namespace, name }: ObjectIdentifier): string {
   return namespace ? `${type} ${namespace}/${name}` : `${type} ${name}`
 }
 

@@ -6,15 +6,15 @@ import { WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
 import { portMappings } from '#engine/explain/references/references'
 import { subjectOf } from '../../session/objects/object-path'
 import type { GraphNode, NodeRole, Presence } from './graph'
-import { nodeId, type ObjectName } from './node-id'
-import type { Entry, ObjectIndex } from './object-index'
+import { nodeId, type ObjectIdentifier } from './node-id'
+import type { GraphEntry, GraphIndex } from './object-index'
 import { hostOf } from './workloads'
 
 const ATTACHMENTS = `ConfigMap Secret PersistentVolumeClaim PersistentVolume StorageClass
 HorizontalPodAutoscaler PodDisruptionBudget ServiceAccount Role RoleBinding ClusterRole
 ClusterRoleBinding User Group`.split(/\s+/)
 
-export function roleOf({ type, pods }: ObjectName & Partial<Entry>): NodeRole {
+export function roleOf({ type, pods }: ObjectIdentifier & Partial<GraphEntry>): NodeRole {
   if (type === '' || pods?.length || WORKLOAD_TYPES.includes(type)) return 'workload'
   if (type === 'Ingress' || type === 'Gateway') return 'entry'
   if (type === 'HTTPRoute' || type === 'GRPCRoute') return 'route'
@@ -23,7 +23,7 @@ export function roleOf({ type, pods }: ObjectName & Partial<Entry>): NodeRole {
   return ATTACHMENTS.includes(type) ? 'attachment' : 'other'
 }
 
-export function nodeOf(entry: ObjectName & Partial<Entry>, presence: Presence): GraphNode {
+export function nodeOf(entry: ObjectIdentifier & Partial<GraphEntry>, presence: Presence): GraphNode {
   const { type, namespace, name, object } = entry
   const id = nodeId(entry)
   const labels = object?.metadata.labels
@@ -40,7 +40,7 @@ export function nodeOf(entry: ObjectName & Partial<Entry>, presence: Presence): 
   }
 }
 
-function noteOf({ type, object }: Partial<Entry>): string | undefined {
+function noteOf({ type, object }: Partial<GraphEntry>): string | undefined {
   const list = (texts: readonly string[] = []) => [...new Set(texts)].join(', ')
   switch (type) {
     case 'Service': {
@@ -63,7 +63,7 @@ function noteOf({ type, object }: Partial<Entry>): string | undefined {
 }
 
 /** Sets `owner` where the owner has a node, and leaves out the reference that closes a cycle. */
-export function nestNodes(nodes: Map<string, GraphNode>, { entries, byUid }: ObjectIndex): void {
+export function nestNodes(nodes: Map<string, GraphNode>, { entries, byUid }: GraphIndex): void {
   for (const [id, node] of nodes) {
     const object = entries.get(id)?.object
     const reference = object && (controllerOf(object) ?? object.metadata.ownerReferences?.[0])

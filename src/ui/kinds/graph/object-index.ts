@@ -4,11 +4,11 @@ import { type Labels, matchesLabels, selectorRequirements } from '#engine/api/ma
 import type { KubeObject } from '#engine/api/object'
 import { predictLabels } from '#engine/explain/references/pod-template'
 import type { Services } from '#engine/lab/calls/call'
-import { idOf, nodeId, type ObjectName } from './node-id'
+import { idOf, nodeId, type ObjectIdentifier } from './node-id'
 import { hostOf, type ObjectsByUid } from './workloads'
 
 /** An object that can be a node. */
-export interface Entry extends ObjectName {
+export interface GraphEntry extends ObjectIdentifier {
   readonly id: string
   /** Undefined for the owner of pods that is deleted or not loaded. */
   object?: KubeObject
@@ -29,14 +29,14 @@ function internServices(services: Services): Services {
 }
 
 /** A set of objects, indexed by ID, by kind and by the labels of their pods. */
-export class ObjectIndex {
-  readonly entries = new Map<string, Entry>()
+export class GraphIndex {
+  readonly entries = new Map<string, GraphEntry>()
   readonly byUid: ObjectsByUid
   /** Keeps its identity from one index to the next, until a Service changes. */
   readonly services: Services
-  readonly #byType = new Map<string, Set<Entry>>()
+  readonly #byType = new Map<string, Set<GraphEntry>>()
   /** The workloads by `namespace`, and by `namespace key=value`. */
-  readonly #workloads = new Map<string, Set<Entry>>()
+  readonly #workloads = new Map<string, Set<GraphEntry>>()
 
   /** `replaced` has the IDs of the workloads whose existing pods don't count. */
   constructor(objects: readonly KubeObject[], replaced?: ReadonlySet<string>) {
@@ -59,25 +59,25 @@ export class ObjectIndex {
   }
 
   /** Returns the objects of a type in a namespace, or in all if `namespace` is undefined. */
-  list(type: string, namespace?: string): readonly Entry[] {
+  list(type: string, namespace?: string): readonly GraphEntry[] {
     const all = [...(this.#byType.get(type) ?? [])]
     return namespace === undefined ? all : all.filter((entry) => entry.namespace === namespace)
   }
 
   /** Returns the workloads of which the selector matches at least one pod. */
-  select(namespace: string, selector: LabelSelector): readonly Entry[] {
+  select(namespace: string, selector: LabelSelector): readonly GraphEntry[] {
     const requirements = selectorRequirements(selector)
     if (!requirements) return []
     const labels = Object.entries(selector.matchLabels ?? {})
     const candidates = [namespace, ...labels.map(([key, value]) => `${namespace} ${key}=${value}`)]
-      .map((key) => this.#workloads.get(key) ?? new Set<Entry>())
+      .map((key) => this.#workloads.get(key) ?? new Set<GraphEntry>())
       .reduce((a, b) => (b.size < a.size ? b : a))
     return [...candidates].filter(({ podLabels }) =>
       podLabels.some((labels) => matchesLabels(requirements, labels)),
     )
   }
 
-  #addLabels(entry: Entry, labels: Labels): void {
+  #addLabels(entry: GraphEntry, labels: Labels): void {
     entry.podLabels.push(labels)
     addTo(this.#workloads, entry.namespace, entry)
     for (const [key, value] of Object.entries(labels)) {
@@ -86,6 +86,6 @@ export class ObjectIndex {
   }
 }
 
-function addTo(index: Map<string, Set<Entry>>, key: string, entry: Entry): void {
-  index.set(key, (index.get(key) ?? new Set<Entry>()).add(entry))
+function addTo(index: Map<string, Set<GraphEntry>>, key: string, entry: GraphEntry): void {
+  index.set(key, (index.get(key) ?? new Set<GraphEntry>()).add(entry))
 }

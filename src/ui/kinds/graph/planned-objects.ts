@@ -3,13 +3,13 @@ import { templateOf } from '#engine/explain/references/pod-template'
 import { fieldOf, isPlainObject } from '#engine/std/plain-object'
 import { lastApplied } from '../objects/last-applied'
 import { idOf } from './node-id'
-import { ObjectIndex } from './object-index'
+import { GraphIndex } from './object-index'
 
 /** Indexes the objects as they would be after applying `manifests`. */
 export function plannedIndex(
   objects: readonly KubeObject[],
   manifests: readonly KubeObject[],
-): ObjectIndex {
+): GraphIndex {
   const byId = new Map(objects.map((object) => [idOf(object), object]))
   const replaced = new Set<string>()
   for (const manifest of manifests) {
@@ -19,7 +19,7 @@ export function plannedIndex(
     if (live && selectableFields(live) !== selectableFields(planned)) replaced.add(id)
     byId.set(id, planned)
   }
-  return new ObjectIndex([...byId.values()], replaced)
+  return new GraphIndex([...byId.values()], replaced)
 }
 
 /** The latest merge of each manifest, so that an object that isn't edited keeps its identity. */

@@ -4,20 +4,20 @@ import type { Pod, Service } from '#engine/api/generated/core-v1'
 import type { NetworkPolicy } from '#engine/api/generated/networking-v1'
 import { isReady } from '#engine/api/machinery/conditions'
 import { matchesLabels, selectorMatches } from '#engine/api/machinery/selectors'
-import { type Direction, type Policy, policyOf } from '#engine/api/networking/network-policies'
+import { type Direction, type CompiledPolicy, policyOf } from '#engine/api/networking/network-policies'
 import type { KubeObject } from '#engine/api/object'
 import { containersOf } from '#engine/api/workloads/pod-containers'
 import { isPodActive } from '#engine/api/workloads/pod-phase'
 import { predictLabels, templateOf } from '#engine/explain/references/pod-template'
 import { referencesOf } from '#engine/explain/references/references'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import { INGRESS_NAMESPACE } from '#engine/lab/spec/system-namespaces'
 import { groupBy } from '#engine/std/group-by'
 import { selectorText } from '../objects/relations'
 import { portText, ruleText } from '../service/network-policy'
 import type { AppGraph, GraphEdge } from './graph'
 import { idOf, nodeId } from './node-id'
-import type { Entry, ObjectIndex } from './object-index'
+import type { GraphEntry, GraphIndex } from './object-index'
 import {
   blockedDirections,
   combineVerdicts,
@@ -32,20 +32,20 @@ import { MARKED, NO_SUCH_RULE, type RuleMarks, type RulePart, UNMARKED } from '.
 interface PolicyView {
   readonly graph: AppGraph
   /** The live objects, with all pods and their current addresses. */
-  readonly index: ObjectIndex
+  readonly index: GraphIndex
   readonly isSimulated: boolean
   readonly hidesExplanations: boolean
 }
 
 interface Scope extends PolicyScope {
-  readonly index: ObjectIndex
+  readonly index: GraphIndex
   /** The pods of each workload that the policies can tell apart. */
   readonly ends: ReadonlyMap<string, readonly End[]>
   readonly dns: End | undefined
   readonly ingressController: End | undefined
 }
 
-export function policyMarks(policy: NetworkPolicy, mark: Mark, view: PolicyView): RuleMarks {
+export function policyMarks(policy: NetworkPolicy, mark: PicturePart, view: PolicyView): RuleMarks {
   const { graph, index, hidesExplanations } = view
   const scope = scopeOf(policy, mark, index)
   const parts: { [id: string]: RulePart } = { [idOf(policy)]: MARKED }
@@ -86,12 +86,12 @@ export function policyMarks(policy: NetworkPolicy, mark: Mark, view: PolicyView)
   }
 }
 
-const directionOf = ({ part }: Mark) => DIRECTIONS.find((direction) => direction === part)
+const directionOf = ({ part }: PicturePart) => DIRECTIONS.find((direction) => direction === part)
 
-const markedRules = <T>(rules: readonly T[], { item }: Mark): readonly T[] =>
+const markedRules = <T>(rules: readonly T[], { item }: PicturePart): readonly T[] =>
   rules.filter((_, index) => item === undefined || item === `${index}`)
 
-function sentenceOf(policy: NetworkPolicy, mark: Mark): string {
+function sentenceOf(policy: NetworkPolicy, mark: PicturePart): string {
   const { podSelector = {}, ingress = [], egress = [] } = policy.spec
   const isolated = DIRECTIONS.filter((one) => policyOf(policy)[one]).reverse()
   const direction = directionOf(mark)
@@ -118,7 +118,7 @@ function enforcementDoubt({ index, isSimulated }: PolicyView): string | undefine
   return hasFlannel ? "The network plugin, flannel, doesn't enforce it." : undefined
 }
 
-function scopeOf(policy: NetworkPolicy, mark: Mark, index: ObjectIndex): Scope {
+function scopeOf(policy: NetworkPolicy, mark: PicturePart, index: GraphIndex): Scope {
   const { ingress, egress, ...selection } = policyOf(policy)
   const direction = directionOf(mark)
   const marked = {
@@ -156,7 +156,7 @@ function scopeOf(policy: NetworkPolicy, mark: Mark, index: ObjectIndex): Scope {
 }
 
 /** Returns a workload's pods or, while it has none, those that it would create. */
-function endsOf({ object, pods }: Entry): readonly End[] {
+function endsOf({ object, pods }: GraphEntry): readonly End[] {
   const active = (object?.kind === 'Pod' ? [object as Pod] : pods).filter(isPodActive)
   if (active.length > 0 || !object) return active.flatMap((pod) => endOf(pod))
   return predictLabels(object).flatMap((labels) => endOf(object, labels))
@@ -171,7 +171,7 @@ function endOf(object: KubeObject, labels = object.metadata.labels ?? {}): reado
   return [{ ip: (object as Pod).status?.podIP ?? '', pod: { namespace, name, labels }, ports }]
 }
 
-const isSelected = ({ namespace, podSelector }: Policy, { pod }: End): boolean =>
+const isSelected = ({ namespace, podSelector }: CompiledPolicy, { pod }: End): boolean =>
   pod.namespace === namespace && matchesLabels(podSelector, pod.labels)
 
 /** Empty if none of the pods matches. */
@@ -185,7 +185,7 @@ const PEER_WORDS = { ingress: 'admitted', egress: 'allowed as target' } as const
 /** Says for each direction whether the marked rules name a workload, and with which ports. */
 function peerLabels(scope: Scope, selected: End, ends: readonly End[]): readonly string[] {
   const labelOf = (direction: Direction) => {
-    const names = ({ ports: _, ...rule }: NonNullable<Policy[Direction]>[number], end: End) => {
+    const names = ({ ports: _, ...rule }: NonNullable<CompiledPolicy[Direction]>[number], end: End) => {
       const [from, to] = direction === 'ingress' ? [end, selected] : [selected, end]
       const policies = [{ ...scope.marked, [direction]: [rule] }]
       const onAnyPort = { from, to, port: 1, protocol: 'TCP' }

@@ -8,7 +8,7 @@ import { selectorMatches } from '#engine/api/machinery/selectors'
 import { formatList, pluralize } from '../../base/words'
 import { selectorText } from '../objects/relations'
 import { directionsOf, peerText } from '../service/network-policy'
-import type { Entry, ObjectIndex } from './object-index'
+import type { GraphEntry, GraphIndex } from './object-index'
 
 /** A peer that matches more workloads than this is shown as its selector. */
 const NAMES_MAX = 3
@@ -18,9 +18,9 @@ const NAMES_MAX = 3
  * Policies add up, so `policies` must have all that select the workload.
  */
 export function fenceText(
-  workload: Entry,
+  workload: GraphEntry,
   policies: readonly NetworkPolicy[],
-  index: ObjectIndex,
+  index: GraphIndex,
 ): string {
   const specs = policies.map(({ spec }) => spec ?? {})
   const isWhole = specs.every(({ podSelector = {} }) => selectsAll(podSelector, workload))
@@ -48,11 +48,11 @@ export function fenceText(
   return `${isWhole ? '' : 'some pods: '}${clauses.join('; ') || 'all traffic allowed'}`
 }
 
-function selectsAll(selector: LabelSelector, { podLabels }: Entry): boolean {
+function selectsAll(selector: LabelSelector, { podLabels }: GraphEntry): boolean {
   return podLabels.every((labels) => selectorMatches(selector, labels))
 }
 
-function peerNames(peer: NetworkPolicyPeer, namespace: string, index: ObjectIndex): string[] {
+function peerNames(peer: NetworkPolicyPeer, namespace: string, index: GraphIndex): string[] {
   const { ipBlock, namespaceSelector, podSelector = {} } = peer
   if (ipBlock) return [peerText(peer)]
   const pods = selectorText(podSelector)

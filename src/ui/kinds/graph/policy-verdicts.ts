@@ -6,7 +6,7 @@ import {
   type Direction,
   evaluatePolicies,
   type PodIdentity,
-  type Policy,
+  type CompiledPolicy,
 } from '#engine/api/networking/network-policies'
 import { splitKey } from '#engine/api/object'
 import type { RulePart } from './rule-marks'
@@ -18,7 +18,7 @@ export interface End {
   readonly ports: readonly ContainerPort[]
 }
 
-export interface Connection {
+export interface PodConnection {
   readonly from: End
   readonly to: End
   /** The number or the name of a port of `to`. */
@@ -27,9 +27,9 @@ export interface Connection {
 }
 
 export interface PolicyScope {
-  readonly policies: readonly Policy[]
+  readonly policies: readonly CompiledPolicy[]
   /** The marked policy, reduced to the marked direction and rule. */
-  readonly marked: Policy
+  readonly marked: CompiledPolicy
   readonly noun: 'rule' | 'policy'
   namespaceLabels(namespace: string): Labels | undefined
 }
@@ -40,7 +40,7 @@ export const DIRECTIONS = ['egress', 'ingress'] as const
 export function evaluate(
   { policies, namespaceLabels }: Pick<PolicyScope, 'policies' | 'namespaceLabels'>,
   direction: Direction,
-  { from, to, port, protocol }: Connection,
+  { from, to, port, protocol }: PodConnection,
 ) {
   const [{ pod: subject }, peer] = direction === 'egress' ? [from, to] : [to, from]
   const resolveNamedPort = (name: string, wanted: string) =>
@@ -53,7 +53,7 @@ export function evaluate(
 }
 
 /** Returns the directions in which the policies block a connection. */
-export function blockedDirections(scope: PolicyScope, connection: Connection): Direction[] {
+export function blockedDirections(scope: PolicyScope, connection: PodConnection): Direction[] {
   return DIRECTIONS.filter((direction) => {
     const verdict = evaluate(scope, direction, connection)
     return verdict !== undefined && verdict.allowedBy === undefined
@@ -61,7 +61,7 @@ export function blockedDirections(scope: PolicyScope, connection: Connection): D
 }
 
 /** Undefined if the marked policy doesn't apply to the connection. */
-export function verdictOf(scope: PolicyScope, connection: Connection): RulePart | undefined {
+export function verdictOf(scope: PolicyScope, connection: PodConnection): RulePart | undefined {
   const marked = { ...scope, policies: [scope.marked] }
   const directions = DIRECTIONS.filter((direction) => evaluate(marked, direction, connection))
   if (directions.length === 0) return undefined

@@ -5,14 +5,14 @@ import type { KubeObject } from '#engine/api/object'
 import type { NameReference } from '#engine/explain/references/reference'
 import { referencesOf } from '#engine/explain/references/references'
 import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import { groupBy } from '#engine/std/group-by'
 import { childAt } from '#engine/std/plain-object'
 import type { AppGraph } from './graph'
 import { idOf, nodeId } from './node-id'
 import { MARKED, NO_SUCH_RULE, type RuleMarks, type RulePart, UNMARKED } from './rule-marks'
 
-export function routeMarks(route: KubeObject, mark: Mark, { edges }: AppGraph): RuleMarks {
+export function routeMarks(route: KubeObject, mark: PicturePart, { edges }: AppGraph): RuleMarks {
   const path = pathOf(mark)
   const backends = [...referencesOf(route)]
     .filter((one): one is NameReference => 'name' in one && !!one.name)
@@ -40,7 +40,7 @@ export function routeMarks(route: KubeObject, mark: Mark, { edges }: AppGraph): 
   }
 }
 
-function pathOf({ part, item }: Mark): FieldPath {
+function pathOf({ part, item }: PicturePart): FieldPath {
   const indexes = item?.split('.').map(Number) ?? []
   if (part !== 'paths') return ['spec', part, ...indexes]
   return ['spec', 'rules', indexes[0] ?? 0, 'http', 'paths', indexes[1] ?? 0]

@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine/api/object'
 import { typeOf } from '#engine/explain/references/object-type'
 import { managingRelease } from '#engine/lab/inspections/helm-release'
 import { fieldOf } from '#engine/std/plain-object'
-import { type Derived, deriveAsIs, type Source } from '../../session/sources/derive'
+import { type Derived, deriveAsIs, type DataSource } from '../../session/sources/derive'
 import { revisionOf } from '../workloads/revisions'
 import { isGenerated } from './user-objects'
 import { podController } from './workloads'
@@ -36,7 +36,7 @@ function signatureOf(object: KubeObject): string {
  * and a change of status is no change. The result's statuses are therefore stale.
  */
 export function structureOf(
-  table: Source & { all(): readonly KubeObject[] },
+  table: DataSource & { all(): readonly KubeObject[] },
 ): Derived<ReadonlyMap<string, KubeObject>> {
   return deriveAsIs([table], (previous) => {
     const next = new Map<string, KubeObject>()

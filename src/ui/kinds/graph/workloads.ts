@@ -2,7 +2,7 @@
 import type { OwnerReference } from '#engine/api/generated/meta-v1'
 import { controllerOf, type KubeObject } from '#engine/api/object'
 import { typeOf } from '#engine/explain/references/object-type'
-import { nameOf, type ObjectName } from './node-id'
+import { nameOf, type ObjectIdentifier } from './node-id'
 
 export type ObjectsByUid = ReadonlyMap<string | undefined, KubeObject>
 
@@ -24,7 +24,7 @@ export function rowOwnerOf(object: KubeObject, byUid: ObjectsByUid): KubeObject 
 }
 
 /** Returns the object whose node shows `object`. A pod's may be deleted or not loaded. */
-export function hostOf(object: KubeObject, byUid: ObjectsByUid): ObjectName {
+export function hostOf(object: KubeObject, byUid: ObjectsByUid): ObjectIdentifier {
   const reference = typeOf(object) === 'Pod' ? podController(object) : undefined
   if (!reference) return nameOf(rowOwnerOf(object, byUid) ?? object)
   const owner = byUid.get(reference.uid)

@@ -11,7 +11,7 @@ import { type ConditionLike, conditionOf } from '../objects/conditions'
 import { decidingMetric, metricValueText } from './autoscaler-metric'
 import { horizontalPodAutoscaler } from './horizontal-pod-autoscaler'
 
-export interface Outlook {
+export interface ScaleOutlook {
   readonly tone: Tone
   /** A few words for the autoscaler's chip: `scales down to 2 in 4:10`. */
   readonly brief: string
@@ -24,7 +24,7 @@ export function outlookOf(
   autoscaler: HorizontalPodAutoscaler,
   report: AutoscalerReport | undefined,
   now: number,
-): Outlook {
+): ScaleOutlook {
   const able = conditionOf(autoscaler, 'AbleToScale')
   if (able?.status === 'False') return { tone: 'red', brief: "can't scale its target" }
   const active = conditionOf(autoscaler, 'ScalingActive')
@@ -43,12 +43,12 @@ export function outlookOf(
 }
 
 /** The outlook while the page hides explanations: the REPLICAS column of `kubectl get hpa`. */
-export function currentOutlook({ status }: HorizontalPodAutoscaler): Outlook {
+export function currentOutlook({ status }: HorizontalPodAutoscaler): ScaleOutlook {
   return { tone: 'grey', brief: formatCount(status?.currentReplicas ?? 0, 'replica') }
 }
 
 /** The outlook on a real cluster, where only the autoscaler's status is known. */
-export function reportedOutlook(autoscaler: HorizontalPodAutoscaler): Outlook {
+export function reportedOutlook(autoscaler: HorizontalPodAutoscaler): ScaleOutlook {
   const active = conditionOf(autoscaler, 'ScalingActive')
   if (active?.status === 'False')
     return { ...inactiveOutlook(autoscaler, active), reason: undefined }
@@ -60,13 +60,13 @@ export function reportedOutlook(autoscaler: HorizontalPodAutoscaler): Outlook {
 export const targetsText = (autoscaler: HorizontalPodAutoscaler): string =>
   formatTargets(autoscaler)
 
-function inactiveOutlook(autoscaler: HorizontalPodAutoscaler, { reason }: ConditionLike): Outlook {
+function inactiveOutlook(autoscaler: HorizontalPodAutoscaler, { reason }: ConditionLike): ScaleOutlook {
   if (reason === 'ScalingDisabled') return { tone: 'grey', brief: 'off at 0 replicas' }
   const failure = metricFailureOf(autoscaler)
   return { tone: 'amber', brief: failure?.brief ?? (reason || 'inactive'), reason: failure?.advice }
 }
 
-function steadyOutlook(last: AutoscalerDecision): Outlook {
+function steadyOutlook(last: AutoscalerDecision): ScaleOutlook {
   const { limit, desiredReplicas } = last
   const reason = reasonOf(last)
   if (limit === 'TooManyReplicas') {

@@ -1,10 +1,10 @@
 // Compares what a pod uses with its requests and limits.
 import type { Container, Pod } from '#engine/api/generated/core-v1'
-import type { MetricsResult, Sample, Usage } from '../../session/objects/metrics-query'
+import type { MetricsResult, Sample, PodMetricsUsage } from '../../session/objects/metrics-query'
 import { amountsOf, memoryText } from '../machine/capacity'
 import { containerViews } from '../pod/container-view'
 
-export type Resource = keyof Usage
+export type Resource = keyof PodMetricsUsage
 
 /** The usage of one resource by a container or a pod, in millicores or bytes. */
 export interface ResourceUse {
@@ -33,7 +33,7 @@ const THROTTLED_SHARE = 0.95
 /** The share of its limit, or else its request, from which a pod's memory is shown before its CPU. */
 const HIGH_MEMORY_SHARE = 0.8
 /** The usage from which the stage shows a resource that a pod doesn't request. */
-const NOTABLE: Usage = { cpu: 50, memory: 256 * 1024 ** 2 }
+const NOTABLE: PodMetricsUsage = { cpu: 50, memory: 256 * 1024 ** 2 }
 
 /** Undefined without a sample of the containers that run now. */
 export function podUseOf(pod: Pod, sample: Sample | undefined): PodUse | undefined {
@@ -58,7 +58,7 @@ export function podUseOf(pod: Pod, sample: Sample | undefined): PodUse | undefin
 export function containerUse(
   { status }: Pod,
   { name, resources }: Container,
-  usage: Usage,
+  usage: PodMetricsUsage,
 ): ContainerUse {
   // During a resize, the status has the values that apply.
   const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]

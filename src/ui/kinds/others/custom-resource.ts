@@ -1,7 +1,7 @@
 import { customPrinter } from '#engine/api/custom-resources/columns'
 import type { KubeObject } from '#engine/api/object'
 import type { Printer } from '#engine/api/tables/column'
-import { type CustomKind, customKindFor, subjectOfPath } from '../../session/objects/object-path'
+import { type CustomKindInfo, customKindFor, subjectOfPath } from '../../session/objects/object-path'
 import type { Kind } from '../kind'
 import { genericKind } from './generic-kind'
 
@@ -9,13 +9,13 @@ import { genericKind } from './generic-kind'
 const SUMMARY_COLUMNS_MAX = 2
 
 /** Returns the printer of a custom kind's `additionalPrinterColumns`, as `kubectl get` uses it. */
-export function printerOf({ definition, version }: CustomKind): Printer {
+export function printerOf({ definition, version }: CustomKindInfo): Printer {
   const served = definition.spec.versions.find(({ name }) => name === version)
   return customPrinter(served?.additionalPrinterColumns)
 }
 
 /** Returns a CRD's plural with the capitals of its kind: `Octopi` for `Octopus` and `octopi`. */
-export function pluralKind({ kind, resource }: CustomKind): string {
+export function pluralKind({ kind, resource }: CustomKindInfo): string {
   let shared = 0
   while (shared < kind.length && kind[shared]?.toLowerCase() === resource[shared]) shared++
   return kind.slice(0, shared) + resource.slice(shared)

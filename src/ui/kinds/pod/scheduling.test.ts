@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Node, Pod } from '#engine/api/generated/core-v1'
-import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
+import type { InspectedDecision } from '#engine/lab/inspections/inspection'
 import { podRequests } from '../machine/capacity'
 import { decisionSentence, neededChanges } from './scheduling'
 
@@ -19,7 +19,7 @@ function pod(spec: object, requests: object = {}): Pod {
   } as unknown as Pod
 }
 
-function rejectedBy(plugin: string, ...reasons: readonly string[]): SchedulingDecision {
+function rejectedBy(plugin: string, ...reasons: readonly string[]): InspectedDecision {
   return {
     at: 0,
     nodes: 1,
@@ -32,7 +32,7 @@ function rejectedBy(plugin: string, ...reasons: readonly string[]): SchedulingDe
 }
 
 const FIT = 'NodeResourcesFit'
-type Case = readonly [string, SchedulingDecision, Pod, Node, readonly Pod[], readonly string[]]
+type Case = readonly [string, InspectedDecision, Pod, Node, readonly Pod[], readonly string[]]
 const cases: readonly Case[] = [
   [
     'a node that is too full',

@@ -4,7 +4,7 @@ import type { Node, Pod } from '#engine/api/generated/core-v1'
 import { requestsOf, roomOn, takenPorts, totalRequests } from '#engine/api/workloads/node-room'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { taintText, untoleratedTaints } from '#engine/api/workloads/toleration'
-import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
+import type { InspectedDecision } from '#engine/lab/inspections/inspection'
 import { formatList } from '../../base/words'
 import { amountText } from '../machine/allocation'
 
@@ -38,7 +38,7 @@ const FITS_NOW = 'fits now, and the scheduler will try again'
  * from the scheduler's last decision, and the resource figures from the current state.
  */
 export function neededChanges(
-  decision: SchedulingDecision,
+  decision: InspectedDecision,
   pod: Pod,
   nodes: readonly Node[],
   podsByNode: ReadonlyMap<string, readonly Pod[]>,
@@ -182,7 +182,7 @@ function podAffinityChange(reason: string): string {
 /**
  * Explains why the scheduler chose a node. The scheduler breaks ties for the top score at random.
  */
-function choiceText({ feasible, scores }: SchedulingDecision, node: string): string {
+function choiceText({ feasible, scores }: InspectedDecision, node: string): string {
   if (feasible === 1) return `Only ${node} fits.`
   const best = Math.max(...scores.map(({ total }) => total))
   const tied = scores.filter(({ total }) => total === best).length
@@ -192,7 +192,7 @@ function choiceText({ feasible, scores }: SchedulingDecision, node: string): str
 }
 
 /** Summarizes a scheduling decision, such as `2 nodes fit. worker-1 has the top score.` */
-export function decisionSentence(decision: SchedulingDecision): string {
+export function decisionSentence(decision: InspectedDecision): string {
   const { nodes, evaluated, node, preemption } = decision
   const checkedText =
     evaluated < nodes && evaluated > 0 ? ` ${evaluated} of ${nodes} were checked.` : ''

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod, Service } from '#engine/api/generated/core-v1'
 import { machine } from '../machine/lab-fixture'
-import { type TrafficInput, trafficService } from './traffic-model'
+import { type TrafficModelInput, trafficService } from './traffic-model'
 
 function service(name: string, spec: object): Service {
   return {
@@ -11,7 +11,7 @@ function service(name: string, spec: object): Service {
   }
 }
 
-function traffic(changes: Partial<TrafficInput>) {
+function traffic(changes: Partial<TrafficModelInput>) {
   const base = { service: service('web', { selector: { app: 'web' } }), pods: [] as Pod[] }
   return trafficService({
     ...base,
@@ -71,7 +71,7 @@ describe('trafficService', () => {
     spec: { containers: [] },
     status: {},
   })
-  it.each<[name: string, changes: Partial<TrafficInput>, says: RegExp]>([
+  it.each<[name: string, changes: Partial<TrafficModelInput>, says: RegExp]>([
     ['matches no pod', {}, /selector app=web matches no pods/],
     ['no address yet', { pods: [labelled('a')] }, /1 pod matches, none has an IP yet/],
     [

@@ -39,7 +39,7 @@ export interface TrafficService {
   readonly areEndpointsHidden?: boolean
 }
 
-export interface TrafficInput {
+export interface TrafficModelInput {
   readonly service: Service
   readonly pods: readonly Pod[]
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
@@ -48,7 +48,7 @@ export interface TrafficInput {
   blindSpotOf?(kind: ResourceRef, namespace: string | undefined): string | undefined
 }
 
-export function trafficService({ service, ...input }: TrafficInput): TrafficService {
+export function trafficService({ service, ...input }: TrafficModelInput): TrafficService {
   const allEndpoints = input.endpoints.get(keyOf(service)) ?? []
   const faultOf = machineFaultLookup(input.machines)
   const ready = allEndpoints.filter((endpoint) => endpoint.ready).length

@@ -19,7 +19,7 @@ import { claimPhaseView, claimView, type DiskView, unclaimedVolumeView } from '.
 import { canExplainStorage, podsWithClaimsOf, storageObjectsOf } from './storage-index'
 
 /** A claim, or a volume without one. */
-export interface Disk extends DiskView {
+export interface DiskItem extends DiskView {
   /** The API path of `object`. */
   readonly path: string
   readonly object: PersistentVolumeClaim | PersistentVolume
@@ -35,7 +35,7 @@ export interface Disk extends DiskView {
   readonly pods: readonly string[]
 }
 
-function claimDisk(claim: PersistentVolumeClaim, objects: StorageObjects, view: DiskView): Disk {
+function claimDisk(claim: PersistentVolumeClaim, objects: StorageObjects, view: DiskView): DiskItem {
   const { metadata, spec, status } = claim
   const keyOfName = (name: string) => `${metadata.namespace}/${name}`
   return {
@@ -50,7 +50,7 @@ function claimDisk(claim: PersistentVolumeClaim, objects: StorageObjects, view: 
   }
 }
 
-function volumeDisk(volume: PersistentVolume, objects: StorageObjects): Disk {
+function volumeDisk(volume: PersistentVolume, objects: StorageObjects): DiskItem {
   const { metadata, spec } = volume
   const isGeneratedName = metadata.name === `pvc-${spec?.claimRef?.uid}`
   return {
@@ -77,7 +77,7 @@ function isClaimed(volume: PersistentVolume, objects: StorageObjects): boolean {
 export const disksOf = perSession((session) => {
   const { persistentVolumeClaims: claims, persistentVolumes: volumes } = session.cluster
   const storage = storageObjectsOf(session)
-  return derive<readonly Disk[]>([storage], () => {
+  return derive<readonly DiskItem[]>([storage], () => {
     const objects = storage.get()
     const viewOf = (claim: PersistentVolumeClaim) =>
       canExplainStorage(session, claim.metadata.namespace)
@@ -94,7 +94,7 @@ export const disksOf = perSession((session) => {
 })
 
 /** Returns the disk of a claim or a volume. Undefined for other objects. */
-export function diskOfObject(session: Session, object: KubeObject): Disk | undefined {
+export function diskOfObject(session: Session, object: KubeObject): DiskItem | undefined {
   const path = pathOf(object)
   const volume = object.kind === 'PersistentVolume' && object.metadata.name
   return disksOf(session)
@@ -129,7 +129,7 @@ export const detachTimersOf = perSession((session) => {
   return derive([disks], () => disks.get().flatMap((disk) => detachTimerOf(disk) ?? []))
 })
 
-function detachTimerOf({ path, name, node, forcedDetachAt }: Disk): LabTimer | undefined {
+function detachTimerOf({ path, name, node, forcedDetachAt }: DiskItem): LabTimer | undefined {
   if (forcedDetachAt === undefined) return undefined
   return {
     id: `detach ${path} ${forcedDetachAt}`,

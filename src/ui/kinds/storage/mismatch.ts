@@ -1,7 +1,7 @@
 import type { DiskState, LabState } from '#engine/lab/state'
 import type { Mismatch } from '../kind'
 import { machinesByName } from '../machine/lookup'
-import type { Disk } from './disks'
+import type { DiskItem } from './disks'
 
 interface DiskMismatch extends Mismatch {
   /** The actual state in a few words, for the disk's card. */
@@ -9,7 +9,7 @@ interface DiskMismatch extends Mismatch {
 }
 
 /** Returns a disk as the storage backend has it. Undefined if the backend has no such disk. */
-export function backendDiskOf({ handle }: Disk, lab: LabState): DiskState | undefined {
+export function backendDiskOf({ handle }: DiskItem, lab: LabState): DiskState | undefined {
   return lab.storage?.disks.find(({ id }) => id === handle)
 }
 
@@ -17,7 +17,7 @@ export function backendDiskOf({ handle }: Disk, lab: LabState): DiskState | unde
  * Compares a disk that the API reports as attached with its machine and the storage backend.
  * Undefined if they agree.
  */
-export function diskMismatch(disk: Disk, lab: LabState): DiskMismatch | undefined {
+export function diskMismatch(disk: DiskItem, lab: LabState): DiskMismatch | undefined {
   const { node, isAttached, tone } = disk
   if (!node || !isAttached) return undefined
   const reported = `The disk is attached to ${node}.`

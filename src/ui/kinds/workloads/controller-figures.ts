@@ -13,7 +13,7 @@ import type { LabState } from '#engine/lab/state'
 import { formatCount } from '../../base/words'
 import { statusWithoutRelated } from '../built-in-kinds'
 import { isActive } from '../cluster/reconcilers'
-import type { FieldFigure, Meter } from '../field-figure'
+import type { FieldFigure, FigureMeter } from '../field-figure'
 import { metricValueText } from '../load/autoscaler-metric'
 import { cronJobFigure, jobFigure } from './job-figures'
 
@@ -70,7 +70,7 @@ export function controllerFigure(
   return FIGURES[part](object, facts)
 }
 
-function share(label: string, value: number, max: number): Meter {
+function share(label: string, value: number, max: number): FigureMeter {
   return { label, value, max, text: `${value} of ${max}`, tone: value === max ? 'green' : 'blue' }
 }
 
@@ -98,7 +98,7 @@ interface Rollout {
   readonly maxUnavailable: readonly [string | number, number]
 }
 
-function rolloutMeters(rollout: Rollout, pods: readonly Pod[]): readonly Meter[] {
+function rolloutMeters(rollout: Rollout, pods: readonly Pod[]): readonly FigureMeter[] {
   const { desired, available, maxSurge, maxUnavailable } = rollout
   const count = pods.filter(isActive).length
   const [max, min] = [desired + maxSurge[1], Math.max(0, desired - maxUnavailable[1])]
@@ -204,7 +204,7 @@ function autoscalerFigure(
   const { minReplicas: tick = 1, maxReplicas: max, metrics = [] } = autoscaler.spec
   const decision = report?.decisions.at(-1)
   const value = decision?.desiredReplicas ?? autoscaler.status?.currentReplicas
-  const readings = (decision?.metrics ?? []).map((metric): Meter => {
+  const readings = (decision?.metrics ?? []).map((metric): FigureMeter => {
     const { name, current, target } = metric
     const used = current === undefined ? 'unknown' : metricValueText(metric, current)
     return {

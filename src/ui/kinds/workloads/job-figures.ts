@@ -8,7 +8,7 @@ import { countdownText, durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { statusWithoutRelated } from '../built-in-kinds'
 import { isActive } from '../cluster/reconcilers'
-import type { FieldFigure, Meter, Step } from '../field-figure'
+import type { FieldFigure, FigureMeter, FigureStep } from '../field-figure'
 import { trueCondition } from '../objects/conditions'
 import { containerViews } from '../pod/container-view'
 import { cronJob } from './cron-job'
@@ -33,7 +33,7 @@ function tagOf(job: Job) {
 
 const countsRestarts = ({ template }: JobSpec) => template.spec?.restartPolicy === 'OnFailure'
 
-function failureMeter(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): Meter {
+function failureMeter(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): FigureMeter {
   const { backoffLimit: max = 6 } = spec
   const meter = { label: 'backoffLimit', max, tone: 'red' } as const
   if (!countsRestarts(spec)) {
@@ -48,7 +48,7 @@ function failureMeter(spec: JobSpec, job: Job | undefined, pods: readonly Pod[])
   return { ...meter, value, text: `${formatCount(value, 'restart')}, limit ${max}` }
 }
 
-function jobMeters(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): readonly Meter[] {
+function jobMeters(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): readonly FigureMeter[] {
   const { parallelism = 1 } = spec
   const completions = successesNeeded(spec)
   const [done, active] = [job?.status?.succeeded ?? 0, pods.filter(isActive).length]
@@ -96,7 +96,7 @@ export function jobFigure(object: Job | CronJob, field: JobField, facts: Facts):
   }
 }
 
-function nextRun(object: CronJob, lab: LabState): Step {
+function nextRun(object: CronJob, lab: LabState): FigureStep {
   const [timer] = cronJob.timers(object, lab)
   const due = timer && `due in ${countdownText(Math.max(0, timer.endMicros - lab.time))}`
   const text = object.spec.suspend ? 'none while suspended' : (due ?? 'unknown')

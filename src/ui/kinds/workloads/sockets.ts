@@ -4,7 +4,7 @@ import type { Pod } from '#engine/api/generated/core-v1'
 import { readyCondition } from '#engine/api/machinery/conditions'
 import { type KubeObject, keyOf } from '#engine/api/object'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
-import type { Progress } from '../kind'
+import type { KindProgress } from '../kind'
 import { byAge } from '../objects/by-age'
 import { podView } from '../pod/state'
 
@@ -19,10 +19,10 @@ export interface Replicas {
   readonly firstOrdinal: number
 }
 
-export type SocketState = 'full' | 'starting' | 'unready' | 'empty'
+export type SlotState = 'full' | 'starting' | 'unready' | 'empty'
 
-export interface Socket {
-  readonly state: SocketState
+export interface PodSlot {
+  readonly state: SlotState
   /** The pod's `namespace/name`. Undefined if the socket is empty. */
   readonly pod?: string
   /** True if a rollout is replacing the pod's revision. */
@@ -30,7 +30,7 @@ export interface Socket {
 }
 
 /** Undefined unless the object keeps a number of pods running. */
-export function replicasOf(object: KubeObject, progress?: Progress): Replicas | undefined {
+export function replicasOf(object: KubeObject, progress?: KindProgress): Replicas | undefined {
   if (progress?.label !== 'ready') return undefined
   const { kind = '', metadata, spec } = object as StatefulSet
   const counts = { wanted: progress.desired, ready: progress.done }
@@ -45,23 +45,23 @@ export function socketsOf(
   { kind, wanted, firstOrdinal }: Pick<Replicas, 'kind' | 'wanted' | 'firstOrdinal'>,
   pods: readonly Pod[],
   isOld: (pod: Pod) => boolean,
-): readonly Socket[] {
+): readonly PodSlot[] {
   const isActive = (pod: Pod) => !pod.metadata.deletionTimestamp && !isPodTerminal(pod)
   const counted = kind === 'StatefulSet' || kind === 'DaemonSet' ? pods : pods.filter(isActive)
-  const rank = ({ state, isOld }: Socket) => (state === 'full' ? 0 : 2) + Number(isOld)
+  const rank = ({ state, isOld }: PodSlot) => (state === 'full' ? 0 : 2) + Number(isOld)
   const filled = counted
     .toSorted(byAge)
-    .map((pod): Socket => ({ state: stateOf(pod), pod: keyOf(pod), isOld: isOld(pod) }))
+    .map((pod): PodSlot => ({ state: stateOf(pod), pod: keyOf(pod), isOld: isOld(pod) }))
     .sort((a, b) => rank(a) - rank(b))
   const at = (index: number) =>
     kind === 'StatefulSet'
       ? filled.find(({ pod }) => pod?.endsWith(`-${firstOrdinal + index}`))
       : filled[index]
-  const sockets = Array.from({ length: wanted }, (_, i): Socket => at(i) ?? { state: 'empty' })
+  const sockets = Array.from({ length: wanted }, (_, i): PodSlot => at(i) ?? { state: 'empty' })
   return [...sockets, ...filled.filter((one) => !sockets.includes(one))]
 }
 
-function stateOf(pod: Pod): SocketState {
+function stateOf(pod: Pod): SlotState {
   const ready = readyCondition(pod)
   if (pod.metadata.deletionTimestamp) return 'unready'
   if (ready?.status === 'True') return 'full'

@@ -10,9 +10,9 @@ import { formatCount } from '#engine/lab/explanations/words'
 import { fieldOf, withField } from '#engine/std/plain-object'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 
-export type Effect = Omit<ApplyEffect, 'path'>
+export type FieldEffect = Omit<ApplyEffect, 'path'>
 
-export interface Update<T = KubeObject> {
+export interface WorkloadUpdate<T = KubeObject> {
   readonly cluster: ClusterTables
   readonly live: T
   readonly next: T
@@ -20,8 +20,8 @@ export interface Update<T = KubeObject> {
 
 /** Each effect is undefined if there is none, or if it isn't known. */
 interface WorkloadEffects {
-  readonly rollout?: Effect | undefined
-  readonly scale?: Effect | undefined
+  readonly rollout?: FieldEffect | undefined
+  readonly scale?: FieldEffect | undefined
 }
 
 const ON_DELETE = {
@@ -30,13 +30,13 @@ const ON_DELETE = {
 }
 const PAUSED = { text: 'no rollout while paused', detail: 'Resume the Deployment to roll it out.' }
 
-export function workloadEffects(update: Update): WorkloadEffects {
+export function workloadEffects(update: WorkloadUpdate): WorkloadEffects {
   const { kind } = update.live
-  if (kind === 'Deployment') return deploymentEffects(update as Update<Deployment>)
-  if (kind === 'StatefulSet') return statefulSetEffects(update as Update<StatefulSet>)
-  if (kind === 'DaemonSet') return { rollout: daemonSetRollout(update as Update<DaemonSet>) }
+  if (kind === 'Deployment') return deploymentEffects(update as WorkloadUpdate<Deployment>)
+  if (kind === 'StatefulSet') return statefulSetEffects(update as WorkloadUpdate<StatefulSet>)
+  if (kind === 'DaemonSet') return { rollout: daemonSetRollout(update as WorkloadUpdate<DaemonSet>) }
   if (kind !== 'ReplicaSet' && kind !== 'ReplicationController') return {}
-  const set = update as Update<Deployment>
+  const set = update as WorkloadUpdate<Deployment>
   const scale = scaleEffect(set, podsOf(set.cluster, set.live).length)
   return { rollout: changesTemplate(set) ? ON_DELETE : undefined, scale }
 }
@@ -47,19 +47,19 @@ function podsOf(cluster: ClusterTables, { metadata }: KubeObject): readonly Pod[
     .filter((pod) => controllerOf(pod)?.uid === metadata.uid && isPodActive(pod))
 }
 
-function changesTemplate({ live, next }: Update<Deployment | StatefulSet | DaemonSet>): boolean {
+function changesTemplate({ live, next }: WorkloadUpdate<Deployment | StatefulSet | DaemonSet>): boolean {
   return !semanticEqual(live.spec.template, next.spec.template)
 }
 
-function replaceEffect(count: number): Effect | undefined {
+function replaceEffect(count: number): FieldEffect | undefined {
   const detail = "Pods are replaced in steps. The rollout waits if new pods don't become ready."
   return count > 0 ? { text: `replaces ${formatCount(count, 'pod')}`, detail } : undefined
 }
 
 function scaleEffect(
-  { cluster, live, next }: Update<Deployment | StatefulSet>,
+  { cluster, live, next }: WorkloadUpdate<Deployment | StatefulSet>,
   podCount: number,
-): Effect | undefined {
+): FieldEffect | undefined {
   const { replicas = 1 } = next.spec
   const isUnchanged = replicas === live.spec.replicas
   if (replicas === podCount || (isUnchanged && replicas > podCount)) return undefined
@@ -83,7 +83,7 @@ function scaleEffect(
 const withoutHash = (template?: PodTemplateSpec) =>
   withField(template, ['metadata', 'labels', 'pod-template-hash'], undefined)
 
-function deploymentEffects(update: Update<Deployment>): WorkloadEffects {
+function deploymentEffects(update: WorkloadUpdate<Deployment>): WorkloadEffects {
   const { cluster, live, next } = update
   const { replicas = 1, template, paused, strategy } = next.spec
   const sets = cluster.replicaSets
@@ -109,7 +109,7 @@ function deploymentEffects(update: Update<Deployment>): WorkloadEffects {
   return { rollout: replaceEffect(Math.min(total, replicas) - kept), scale }
 }
 
-function statefulSetEffects(update: Update<StatefulSet>): WorkloadEffects {
+function statefulSetEffects(update: WorkloadUpdate<StatefulSet>): WorkloadEffects {
   const { cluster, live, next } = update
   const { replicas = 1, updateStrategy, ordinals } = next.spec
   const pods = podsOf(cluster, live)
@@ -133,7 +133,7 @@ function statefulSetEffects(update: Update<StatefulSet>): WorkloadEffects {
   return { rollout: replaceEffect((isChanged ? eligible : outdated).length), scale }
 }
 
-function daemonSetRollout(update: Update<DaemonSet>): Effect | undefined {
+function daemonSetRollout(update: WorkloadUpdate<DaemonSet>): FieldEffect | undefined {
   const { cluster, live, next } = update
   const keepsNodes = ['nodeName', 'nodeSelector', 'affinity', 'tolerations', 'hostNetwork'].every(
     (key) =>

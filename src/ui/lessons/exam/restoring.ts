@@ -2,14 +2,14 @@
 import { pageStore } from '../../session/owners/stores'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { progressIn, updateLessonProgress } from '../progress'
-import type { OpeningTask, Subject } from '../switch-run'
+import type { OpeningTask, LessonIdentity } from '../switch-run'
 import { secondsLeft } from './sitting'
 
 /** The seconds left on the paused timer. Undefined unless a running exam is being restored. */
 export const pausedTimerStore = pageStore<{ readonly seconds?: number | undefined }>(() => ({}))
 
 /** If the subject is a running exam, shows its screen and pauses its timer until the task ends. */
-export function pauseExamWhileOpening(task: OpeningTask, { source, lesson }: Subject): void {
+export function pauseExamWhileOpening(task: OpeningTask, { source, lesson }: LessonIdentity): void {
   const { page } = task
   const paused = progressIn(page, source.id).sitting
   if (!lesson.exam || !paused || paused.isOver) return

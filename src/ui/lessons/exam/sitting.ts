@@ -5,7 +5,7 @@ import { hasReview } from '#teaching/lessons/exam/review'
 import { percentOf, scoreExam } from '#teaching/lessons/exam/score'
 import type { Lesson } from '#teaching/lessons/format/lesson'
 import { revisionOf } from '#teaching/lessons/format/revision'
-import type { Result, SittingReport } from '#teaching/lessons/results/result-file'
+import type { LessonResult, SittingReport } from '#teaching/lessons/results/result-file'
 import type { Page } from '../../session/owners/page'
 import { deleteProofs, findProof, proofsOf, putProof } from '../../session/runs/proofs'
 import type { LessonSource, OpenLesson } from '../../session/teaching/open-lesson'
@@ -93,7 +93,7 @@ export function sittingReportOf({ isTimed, points, attempt }: Sitting): SittingR
 }
 
 /** Returns the parts of a result file for the open exam. It has no run until it is judged. */
-export async function collectExam(open: OpenLesson): Promise<Pick<Result, 'runs' | 'sitting'>> {
+export async function collectExam(open: OpenLesson): Promise<Pick<LessonResult, 'runs' | 'sitting'>> {
   const { source, status } = open
   await recordExam(open)
   const { sitting } = progressIn(open.session.page, source.id)

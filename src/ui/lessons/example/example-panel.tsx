@@ -12,7 +12,7 @@ import { Commands, type ShownCommand, useShownCommands } from '../presenter/comm
 import { SlideText } from '../presenter/slide-text'
 import { hasRun, moveOf, showsQuestion, slideOf } from '../presenter/slides'
 import { VoteAdvice } from '../presenter/vote-advice'
-import { filesAt, isPoint, type Row, rowsOf } from './excerpt'
+import { filesAt, isPoint, type ExcerptRow, rowsOf } from './excerpt'
 import { Excerpt } from './excerpt-view'
 
 interface Props {
@@ -23,7 +23,7 @@ interface Props {
   /** The label of the last button. The default leads back to the user's cluster. */
   readonly endLabel?: string
   /** Opens the editor at a row. Undefined if there is none. */
-  readonly onEdit?: (row: Row) => void
+  readonly onEdit?: (row: ExcerptRow) => void
   /** True if the editor or a tool has the excerpt's place. */
   readonly isBrief?: boolean
 }

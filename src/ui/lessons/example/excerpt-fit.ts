@@ -1,16 +1,16 @@
 // Chooses the rows of an excerpt, its folding and its type, for the room that the panel has.
-import { isInMarked, isPoint, type Parent, type Row } from './excerpt'
+import { isInMarked, isPoint, type Parent, type ExcerptRow } from './excerpt'
 import {
   foldedParents,
   heightOf,
   isFoldable,
-  type Line,
+  type ExcerptLine,
   linesOf,
   withJoinedPaths,
 } from './excerpt-lines'
 
 /** In pixels, without the padding and the numbers' column. */
-export interface Room {
+export interface ExcerptRoom {
   readonly width: number
   readonly height: number
 }
@@ -23,7 +23,7 @@ interface Style {
 }
 
 export interface FittedExcerpt extends Style {
-  readonly lines: readonly Line[]
+  readonly lines: readonly ExcerptLine[]
   /** False if even the marked lines and their parents have to scroll. */
   readonly fits: boolean
 }
@@ -42,7 +42,7 @@ const LETTER_EM = 0.61
 const CONTEXT_LINES = 4
 
 interface Draft extends FittedExcerpt {
-  readonly shown: ReadonlySet<Row>
+  readonly shown: ReadonlySet<ExcerptRow>
   /** How many lines of YAML are too long for the room. */
   readonly wrapped: number
 }
@@ -51,9 +51,9 @@ interface Draft extends FittedExcerpt {
  * Always shows the marked lines with their parents and headings. Takes the most readable style in
  * which the most lines of their fields fit, and the fewest are wrapped. Context gets what is left.
  */
-export function fitExcerpt(rows: readonly Row[], room: Room): FittedExcerpt {
-  const draft = (style: Style, shown: ReadonlySet<Row>) => draftOf(rows, shown, { style, room })
-  const extend = (start: Draft, more: readonly Row[]) => {
+export function fitExcerpt(rows: readonly ExcerptRow[], room: ExcerptRoom): FittedExcerpt {
+  const draft = (style: Style, shown: ReadonlySet<ExcerptRow>) => draftOf(rows, shown, { style, room })
+  const extend = (start: Draft, more: readonly ExcerptRow[]) => {
     let best = start
     for (const row of more) {
       const shown = withRow(best.shown, row)
@@ -81,9 +81,9 @@ export function fitExcerpt(rows: readonly Row[], room: Room): FittedExcerpt {
 }
 
 function draftOf(
-  rows: readonly Row[],
-  shown: ReadonlySet<Row>,
-  { style, room }: { readonly style: Style; readonly room: Room },
+  rows: readonly ExcerptRow[],
+  shown: ReadonlySet<ExcerptRow>,
+  { style, room }: { readonly style: Style; readonly room: ExcerptRoom },
 ): Draft {
   const lettersMax = Math.floor(room.width / (style.fontSize * LETTER_EM))
   const lines = withJoinedPaths(linesOf(rows, shown), lettersMax)
@@ -93,7 +93,7 @@ function draftOf(
 }
 
 /** Returns the marked rows, their headings, and those of their parents that aren't folded. */
-function essentialRows(rows: readonly Row[], { folding }: Style): ReadonlySet<Row> {
+function essentialRows(rows: readonly ExcerptRow[], { folding }: Style): ReadonlySet<ExcerptRow> {
   const points = rows.filter(isPoint)
   const shown = new Set(points.flatMap((point) => [point, point.heading!]))
   const isShared = (parent: Parent) =>
@@ -114,7 +114,7 @@ function essentialRows(rows: readonly Row[], { folding }: Style): ReadonlySet<Ro
 }
 
 /** Adds a row with its parents. Returns `shown` itself if the row is there, or would change a path. */
-function withRow(shown: ReadonlySet<Row>, row: Row): ReadonlySet<Row> {
+function withRow(shown: ReadonlySet<ExcerptRow>, row: ExcerptRow): ReadonlySet<ExcerptRow> {
   if (shown.has(row)) return shown
   const paths = [...shown].flatMap((one) =>
     one.heading && one.heading === row.heading ? [foldedParents(one, shown)] : [],
@@ -128,7 +128,7 @@ function withRow(shown: ReadonlySet<Row>, row: Row): ReadonlySet<Row> {
 }
 
 /** Returns the rows that are worth showing beside the marked ones, the nearest first. */
-function contextOf(rows: readonly Row[]) {
+function contextOf(rows: readonly ExcerptRow[]) {
   const points = rows.flatMap((row, index) => (isPoint(row) ? { row, index } : []))
   const nearest = rows
     .map((row, at) => {

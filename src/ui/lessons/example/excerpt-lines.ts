@@ -1,9 +1,9 @@
 // Writes some rows of a manifest as an excerpt, in which each has the same parents as in its file.
-import { indentOf, type Parent, type Row } from './excerpt'
+import { indentOf, type Parent, type ExcerptRow } from './excerpt'
 
-export interface Line {
+export interface ExcerptLine {
   /** Undefined for a line that has only a path. */
-  readonly row: Row | undefined
+  readonly row: ExcerptRow | undefined
   /** With its indentation. */
   readonly text: string
   /** The folded parents of the lines below, such as `spec › template`. It follows `text`. */
@@ -30,15 +30,15 @@ function pathOf(parents: readonly Parent[]): string {
 }
 
 /** Returns the parents of a row that have no line of their own. They must be its outermost ones. */
-export const foldedParents = (row: Row, shown: ReadonlySet<Row>): readonly Parent[] =>
+export const foldedParents = (row: ExcerptRow, shown: ReadonlySet<ExcerptRow>): readonly Parent[] =>
   row.parents.filter((parent) => !shown.has(parent.row))
 
 /** Returns the lines for the `shown` rows. The rows below one path are moved left as a whole. */
-export function linesOf(rows: readonly Row[], shown: ReadonlySet<Row>): readonly Line[] {
+export function linesOf(rows: readonly ExcerptRow[], shown: ReadonlySet<ExcerptRow>): readonly ExcerptLine[] {
   const kept = rows.filter((row) => shown.has(row))
   const folded = kept.map((row) => foldedParents(row, shown))
   const inPaths = new Set(folded.flat().map(({ row }) => row))
-  const isLeftOut = (row: Row) => !shown.has(row) && !inPaths.has(row)
+  const isLeftOut = (row: ExcerptRow) => !shown.has(row) && !inPaths.has(row)
   return kept.flatMap((row, at) => {
     const next = kept[at + 1]
     const isBeforeGap = rows
@@ -56,7 +56,7 @@ export function linesOf(rows: readonly Row[], shown: ReadonlySet<Row>): readonly
 }
 
 /** Returns how many lines of `lettersMax` letters a line takes, if it is wrapped between words. */
-export function heightOf({ text, path }: Line, lettersMax: number): number {
+export function heightOf({ text, path }: ExcerptLine, lettersMax: number): number {
   const whole = text && path ? `${text} › ${path}` : (path ?? text)
   if (whole.length <= lettersMax) return 1
   const start = indentOf({ text }) + INDENT
@@ -72,8 +72,8 @@ export function heightOf({ text, path }: Line, lettersMax: number): number {
 }
 
 /** Puts an object's only path behind its heading, if that saves a line. */
-export function withJoinedPaths(lines: readonly Line[], lettersMax: number): readonly Line[] {
-  const joined: Line[] = []
+export function withJoinedPaths(lines: readonly ExcerptLine[], lettersMax: number): readonly ExcerptLine[] {
+  const joined: ExcerptLine[] = []
   for (const [at, line] of lines.entries()) {
     const heading = lines[at - 1]
     if (line.path && heading?.row?.type === 'heading') {

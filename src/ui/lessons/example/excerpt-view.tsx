@@ -2,16 +2,16 @@ import './excerpt.css'
 import { useMemo, useRef } from 'react'
 import { useElementSize } from '../../base/controls/element-size'
 import { YamlLine } from '../../marks/yaml-text'
-import { indentOf, isInMarked, isPoint, type Row } from './excerpt'
+import { indentOf, isInMarked, isPoint, type ExcerptRow } from './excerpt'
 import { fitExcerpt } from './excerpt-fit'
-import { INDENT, type Line } from './excerpt-lines'
+import { INDENT, type ExcerptLine as Line } from './excerpt-lines'
 
 /** What the numbers' column and the padding take, in pixels. They must match excerpt.css. */
 const [GUTTER_WIDTH, PADDING_HEIGHT] = [30, 4]
-const SIGNS: { readonly [type in Row['type']]?: string } = { added: '+', removed: '−' }
+const SIGNS: { readonly [type in ExcerptRow['type']]?: string } = { added: '+', removed: '−' }
 
 interface Props {
-  readonly rows: readonly Row[]
+  readonly rows: readonly ExcerptRow[]
   /** True if a command's output matters more. The excerpt is then empty unless its marked lines fit. */
   readonly isOptional: boolean
 }

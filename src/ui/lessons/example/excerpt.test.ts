@@ -3,9 +3,9 @@ import { isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments } from '
 import { examples } from '#teaching/lessons/examples/catalog'
 import type { LessonFile } from '#teaching/lessons/format/lesson'
 import { parseLesson } from '#teaching/lessons/format/parse-lesson'
-import { filesAt, isPoint, type Row, rowsOf } from './excerpt'
-import { fitExcerpt, type Room } from './excerpt-fit'
-import type { Line } from './excerpt-lines'
+import { filesAt, isPoint, type ExcerptRow, rowsOf } from './excerpt'
+import { fitExcerpt, type ExcerptRoom } from './excerpt-fit'
+import type { ExcerptLine } from './excerpt-lines'
 
 /** The ways to write one parent. An item has its first line, its position, and maybe its name. */
 type Spellings = readonly string[]
@@ -45,8 +45,8 @@ function parentsByLine(text: string, isFile: boolean): ReadonlyMap<number, reado
 }
 
 /** Reads an excerpt as a person would: the YAML below each heading or path belongs to it. */
-function readBack(lines: readonly Line[]): ReadonlyMap<Line, readonly string[]> {
-  const blocks: { above: readonly string[]; lines: Line[] }[] = [{ above: [], lines: [] }]
+function readBack(lines: readonly ExcerptLine[]): ReadonlyMap<ExcerptLine, readonly string[]> {
+  const blocks: { above: readonly string[]; lines: ExcerptLine[] }[] = [{ above: [], lines: [] }]
   for (const line of lines) {
     const { above } = blocks.at(-1)!
     const isHeading = line.row?.type === 'heading'
@@ -57,7 +57,7 @@ function readBack(lines: readonly Line[]): ReadonlyMap<Line, readonly string[]> 
       blocks.push({ above: heading, lines: [line] })
     else blocks.at(-1)!.lines.push(line)
   }
-  const read = new Map<Line, readonly string[]>()
+  const read = new Map<ExcerptLine, readonly string[]>()
   for (const { above, lines } of blocks) {
     if (lines.length === 0) continue
     const parents = parentsByLine(lines.map(({ text }) => text).join('\n'), false)
@@ -77,9 +77,9 @@ function hasParents(text: string, number: number, read: readonly string[]): bool
 }
 
 /** Returns the shown lines that their file doesn't have with the same parents. */
-function misplaced(files: readonly LessonFile[], lines: readonly Line[]): readonly string[] {
+function misplaced(files: readonly LessonFile[], lines: readonly ExcerptLine[]): readonly string[] {
   const yaml = lines.filter(({ row }) => !row || /\.ya?ml$/.test(row.file))
-  const without = (type: Row['type']) => yaml.filter(({ row }) => row?.type !== type)
+  const without = (type: ExcerptRow['type']) => yaml.filter(({ row }) => row?.type !== type)
   const hasRemoved = yaml.some(({ row }) => row?.type === 'removed')
   const read = [...(hasRemoved ? readBack(without('added')) : []), ...readBack(without('removed'))]
   return [...new Map(read)].flatMap(([{ row, text: shown }, parents]) => {
@@ -94,7 +94,7 @@ function misplaced(files: readonly LessonFile[], lines: readonly Line[]): readon
   })
 }
 
-const moments: { label: string; files: readonly LessonFile[]; rows: readonly Row[] }[] = []
+const moments: { label: string; files: readonly LessonFile[]; rows: readonly ExcerptRow[] }[] = []
 for (const { id, loadText } of examples) {
   if (!loadText) continue
   const parsed = parseLesson(await loadText())
@@ -145,7 +145,7 @@ const file = { type: 'file', name: 'app.yaml', text: before, line: 1 } as const
 const mark = (...search: string[]) => ({ file: 'app.yaml', search, line: 1 })
 
 /** Draws an excerpt as text, with `…` for the sign of a gap. */
-function drawn(rows: readonly Row[], room: Partial<Room>): readonly string[] {
+function drawn(rows: readonly ExcerptRow[], room: Partial<ExcerptRoom>): readonly string[] {
   return fitExcerpt(rows, { width: 400, height: 400, ...room }).lines.map(
     ({ text, path, isBeforeGap }) =>
       [text, path].filter(Boolean).join(' › ') + (isBeforeGap ? ' …' : ''),

@@ -14,16 +14,16 @@ interface FileLine {
   readonly type: 'heading' | 'plain' | 'marked' | 'added' | 'removed'
 }
 
-export interface Row extends FileLine {
+export interface ExcerptRow extends FileLine {
   /** The heading of the row's object. Undefined for a heading. */
-  readonly heading?: Row
+  readonly heading?: ExcerptRow
   /** The outermost comes first. A removed line has those that it had before the step. */
   readonly parents: readonly Parent[]
 }
 
 /** A key or a list's item. The row `- ports:` begins both. */
 export interface Parent {
-  readonly row: Row
+  readonly row: ExcerptRow
   readonly column: number
   /** The position in its list, from 0. Undefined for a key. */
   readonly index?: number
@@ -54,7 +54,7 @@ export function rowsOf(
   files: readonly LessonFile[],
   shown: readonly ShownLine[],
   hasRun: boolean,
-): readonly Row[] {
+): readonly ExcerptRow[] {
   const isShown = ({ name, change }: LessonFile) =>
     change ?? shown.some(({ file }) => file === name)
   const chosen = files.some(isShown) ? files.filter(isShown) : files.slice(-1)
@@ -106,7 +106,7 @@ function objectsOf(lines: readonly FileLine[]): readonly (readonly FileLine[])[]
 }
 
 /** Replaces an object's `apiVersion`, `kind` and name with one heading, unless they are marked. */
-function objectRows(lines: readonly FileLine[]): readonly Row[] {
+function objectRows(lines: readonly FileLine[]): readonly ExcerptRow[] {
   // A line that replaces another comes after it.
   const kind = lines.findLast(({ text }) => text.startsWith('kind: '))
   const metadata = lines.slice(lines.findIndex(({ text }) => text === 'metadata:') + 1)
@@ -116,7 +116,7 @@ function objectRows(lines: readonly FileLine[]): readonly Row[] {
   const values = [kind, name].flatMap((line) => line?.text.replace(/^.*?: /, '') ?? [])
   const first = lines.find(({ type }) => type !== 'removed') ?? lines[0]!
   const text = values.join(' ') || first.file
-  const heading: Row = { ...first, text, type: 'heading', parents: [] }
+  const heading: ExcerptRow = { ...first, text, type: 'heading', parents: [] }
   const isInHeading = (line: FileLine) =>
     line.type === 'plain' &&
     (line === kind ||
@@ -127,13 +127,13 @@ function objectRows(lines: readonly FileLine[]): readonly Row[] {
   return [heading, ...withParents(others, heading)]
 }
 
-function withParents(lines: readonly FileLine[], heading: Row): readonly Row[] {
+function withParents(lines: readonly FileLine[], heading: ExcerptRow): readonly ExcerptRow[] {
   // The keys and items that are open at a line, before and after the step's change.
   let before: readonly Parent[] = []
   let after: readonly Parent[] = []
   return lines.map((line) => {
     const open = line.type === 'removed' ? before : after
-    const row: Row = { ...line, heading, parents: parentsAmong(open, line) }
+    const row: ExcerptRow = { ...line, heading, parents: parentsAmong(open, line) }
     if (line.text.trimStart().startsWith('#')) return row
     const begun = begunBy(row, open)
     if (line.type !== 'added') before = [...parentsAmong(before, line), ...begun]
@@ -151,7 +151,7 @@ function parentsAmong(open: readonly Parent[], line: FileLine): readonly Parent[
   )
 }
 
-function begunBy(row: Row, open: readonly Parent[]): readonly Parent[] {
+function begunBy(row: ExcerptRow, open: readonly Parent[]): readonly Parent[] {
   const column = indentOf(row)
   if (!isItem(row)) return [{ row, column }]
   const previous = open.findLast((parent) => parent.column === column)?.index ?? -1
@@ -165,8 +165,8 @@ const isItem = ({ text }: FileLine): boolean => /^ *-( |$)/.test(text)
 
 export const indentOf = ({ text }: { readonly text: string }): number => text.search(/\S|$/)
 
-export const isPoint = ({ type }: Row): boolean => type !== 'plain' && type !== 'heading'
+export const isPoint = ({ type }: ExcerptRow): boolean => type !== 'plain' && type !== 'heading'
 
 /** Whether a row belongs to the field of a marked one. */
-export const isInMarked = ({ parents }: Row): boolean =>
+export const isInMarked = ({ parents }: ExcerptRow): boolean =>
   parents.some(({ row, index }) => row.type === 'marked' && index === undefined)

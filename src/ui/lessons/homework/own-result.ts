@@ -1,7 +1,7 @@
 import type { RunFile } from '#engine/lab/runs/run-file'
 import { revisionOf } from '#teaching/lessons/format/revision'
 import { originOf } from '#teaching/lessons/play/start'
-import type { Result, ResultRun, StepReport } from '#teaching/lessons/results/result-file'
+import type { LessonResult, ResultRun, StepReport } from '#teaching/lessons/results/result-file'
 import { stepsBegunIn } from '#teaching/lessons/results/run-steps'
 import type { Page } from '../../session/owners/page'
 import { findProof, proofsOf } from '../../session/runs/proofs'
@@ -23,7 +23,7 @@ import { loadRunFile } from '../stored-run-file'
  * Collects the user's result in the open lesson: the proofs of the earned steps, and the attempts at the
  * others, in which the teacher can see where the student stopped.
  */
-export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'name'>> {
+export async function collectResult(open: OpenLesson): Promise<Omit<LessonResult, 'name'>> {
   const { source, lesson } = open
   const revision = revisionOf(lesson)
   const head = { ...THIS_BUILD, lesson: lesson.title, lessonId: source.id, revision }
@@ -50,7 +50,7 @@ export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'nam
 export function storedResult(
   page: Page,
   { id, title }: { readonly id: string; readonly title: string },
-): Omit<Result, 'name'> {
+): Omit<LessonResult, 'name'> {
   const proofs = proofsOf(id)
   const { revision, sitting } = progressIn(page, id)
   const stepCount = sitting ? 0 : 1 + Math.max(-1, ...proofs.map(({ step }) => step))

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import { defaultSpec } from '#engine/lab/spec/spec'
 import { noLessonProgress, noStepProgress } from '../progress-format'
-import { type Attempt, isAhead, mergeSteps, parseProgressFile } from './progress-file'
+import { type LessonAttempt, isAhead, mergeSteps, parseProgressFile } from './progress-file'
 
 const done = { ...noStepProgress, isDone: true }
 
-function attempt(stepsBegun: number, stepsDone: number, time: number): Attempt {
-  const inputs = Array.from({ length: stepsBegun }, (_, step): Input => {
+function attempt(stepsBegun: number, stepsDone: number, time: number): LessonAttempt {
+  const inputs = Array.from({ length: stepsBegun }, (_, step): RunInput => {
     return { at: 1, command: { type: 'beginStep', step, goals: [], mistakes: [], choices: [] } }
   })
   return {

@@ -3,7 +3,7 @@
 import { parseRunValue, type RunFile, serializeRun } from '#engine/lab/runs/run-file'
 import { variantOf } from '#teaching/lessons/format/variant-number'
 import { stepsBegunIn } from '#teaching/lessons/results/run-steps'
-import { type Membership, parseMembership } from '#teaching/live-class/membership'
+import { type StudentMembership, parseMembership } from '#teaching/live-class/membership'
 import type { Proof } from '../../session/runs/proofs'
 import {
   countOf,
@@ -12,19 +12,19 @@ import {
   mergeStep,
   noStepProgress,
   PROGRESS_FORMAT,
-  type Progress,
+  type StoredProgress,
   parseProgress,
   stringOf,
 } from '../progress-format'
 
 export interface ProgressFile {
-  readonly progress: Progress
+  readonly progress: StoredProgress
   /** The runs that `progress` refers to, by id. */
   readonly runs: ReadonlyMap<string, RunFile>
   /** Empty in format 1. */
   readonly proofs: readonly Proof[]
   /** Undefined unless the file was saved in a class. */
-  readonly student?: Membership | undefined
+  readonly student?: StudentMembership | undefined
 }
 
 export function serializeProgress({ progress, runs, proofs, student }: ProgressFile): string {
@@ -84,15 +84,15 @@ export function mergeSteps(local: LessonProgress, added: LessonProgress): Lesson
 }
 
 /** A run of one `Start`, and the lesson's progress on the computer that has the run. */
-export interface Attempt {
+export interface LessonAttempt {
   readonly run: RunFile
   readonly progress: LessonProgress
 }
 
 /** Whether `a` has more steps done than `b`, or else more steps begun, or else is longer. */
-export function isAhead(a: Attempt, b: Attempt): boolean {
-  const done = ({ run, progress }: Attempt) =>
+export function isAhead(a: LessonAttempt, b: LessonAttempt): boolean {
+  const done = ({ run, progress }: LessonAttempt) =>
     stepsBegunIn(run).filter((step) => progress.steps[step]?.isDone).length
-  const begun = ({ run }: Attempt) => stepsBegunIn(run).length
+  const begun = ({ run }: LessonAttempt) => stepsBegunIn(run).length
   return (done(a) - done(b) || begun(a) - begun(b) || a.run.time - b.run.time) > 0
 }

@@ -5,7 +5,7 @@ import { capitalize, durationText } from '#engine/lab/explanations/words'
 import type { AttemptReport } from '#teaching/lessons/exam/attempt'
 import { formatScore, percentOf } from '#teaching/lessons/exam/score'
 import type { VerifiedExam } from '#teaching/lessons/exam/verify-exam'
-import type { ResultRow, Scores } from '#teaching/lessons/results/result-rows'
+import type { ResultRow, ResultScores } from '#teaching/lessons/results/result-rows'
 import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import { labelRuns } from './run-labels'
@@ -86,7 +86,7 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
   )
 }
 
-function ScoreCells({ scores }: { readonly scores: Scores }) {
+function ScoreCells({ scores }: { readonly scores: ResultScores }) {
   const { steps, stepsDone, failedRequests, predictionsRight, predictionsMade, hintsUsed } = scores
   return (
     <>

@@ -2,7 +2,7 @@ import { Save } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { describeAttempt } from '#teaching/lessons/exam/attempt'
 import { describeExam } from '#teaching/lessons/exam/verify-exam'
-import { type Result, serializeResult } from '#teaching/lessons/results/result-file'
+import { type LessonResult, serializeResult } from '#teaching/lessons/results/result-file'
 import { checkFile, type ResultRow, resultRows } from '#teaching/lessons/results/result-rows'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
@@ -21,7 +21,7 @@ import { OUTCOME_WORDS, OutcomeIcon } from './step-outcome'
 
 interface Preview {
   /** Undefined while the runs are collected. */
-  readonly result?: Omit<Result, 'name'>
+  readonly result?: Omit<LessonResult, 'name'>
   /** The row that the teacher will see. Undefined while the result is replayed. */
   readonly row?: ResultRow
   readonly error?: string

@@ -4,7 +4,7 @@ import { percentOf } from '#teaching/lessons/exam/score'
 import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { type Course, openBuiltInLesson, openRandomChallenge } from '../courses'
+import { type ListedCourse, openBuiltInLesson, openRandomChallenge } from '../courses'
 import { closeDialog } from '../homework/homework-dialog'
 import { progressStore } from '../progress'
 import { countStepsDone, isFinished } from '../suggestions'
@@ -20,7 +20,7 @@ function breakSomething(page: Page): void {
 }
 
 /** One course's lessons: beside the list of courses, or in a narrow window below their course. */
-export function CourseLessons({ course }: { readonly course: Course }) {
+export function CourseLessons({ course }: { readonly course: ListedCourse }) {
   const page = usePage()
   return (
     <section aria-label={course.title} className="learn-lessons">

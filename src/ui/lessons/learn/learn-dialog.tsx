@@ -9,7 +9,7 @@ import { small } from '../../base/window-width'
 import { usePage } from '../../session/owners/contexts'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { ADD_LESSON_ID } from '../../session/work/add-menu'
-import { type Course, coursePositionOf, courses, lessonsOf } from '../courses'
+import { type ListedCourse, coursePositionOf, courses, lessonsOf } from '../courses'
 import { LearnFileButtons } from '../homework/homework-controls'
 import { closeDialog } from '../homework/homework-dialog'
 import { progressStore } from '../progress'
@@ -32,10 +32,10 @@ export default function LearnDialog() {
     suggestLesson(lessonsOf('challenge'), progress, openId)
   const current = coursePositionOf(openId ?? suggested?.id ?? '')?.course ?? courses[0]
   const [query, setQuery] = useState('')
-  const [chosen, setChosen] = useState<Course>()
+  const [chosen, setChosen] = useState<ListedCourse>()
   // In one column, a course that is expanded at first would push the others off the screen.
   const expanded = small.use() ? chosen : (chosen ?? current)
-  const toggle = (course: Course) =>
+  const toggle = (course: ListedCourse) =>
     setChosen(small.matches() && course === chosen ? undefined : course)
   return (
     <DialogFrame title="Learn" wide onClose={() => closeDialog(page)}>
@@ -139,7 +139,7 @@ function AddLessonButton() {
 }
 
 interface CourseRowProps {
-  readonly course: Course
+  readonly course: ListedCourse
   readonly isExpanded: boolean
   onToggle(): void
 }

@@ -3,12 +3,12 @@ import { homeStore } from '../../session/owners/stores'
 import type { OpenLesson } from '../../session/teaching/open-lesson'
 
 /** The number of votes for each choice. Undefined for a choice whose field is empty. */
-export type Counts = readonly (number | undefined)[]
+export type VoteCounts = readonly (number | undefined)[]
 
 export interface Votes {
-  readonly counts: Counts
+  readonly counts: VoteCounts
   /** The counts before the class discussed the question. Undefined if it has voted only once. */
-  readonly earlier?: Counts | undefined
+  readonly earlier?: VoteCounts | undefined
   /** How many students of a live class can vote. Undefined for a show of hands. */
   readonly voters?: number | undefined
   /** Whether the class sees its live votes before the result. */
@@ -35,12 +35,12 @@ export function parseCount(text: string): number | undefined {
   return digits === '' ? undefined : Number(digits)
 }
 
-export function totalOf(counts: Counts): number {
+export function totalOf(counts: VoteCounts): number {
   return counts.reduce<number>((sum, count) => sum + (count ?? 0), 0)
 }
 
 /** A choice's share of the votes. Undefined if there are no votes. */
-export function percentOf(counts: Counts, choice: number): number | undefined {
+export function percentOf(counts: VoteCounts, choice: number): number | undefined {
   const total = totalOf(counts)
   return total === 0 ? undefined : Math.round((100 * (counts[choice] ?? 0)) / total)
 }
@@ -50,7 +50,7 @@ export function percentOf(counts: Counts, choice: number): number | undefined {
  * percent are right, but the right choice is unknown until the cluster has run. A class in that
  * range always has a split vote, so this test includes it.
  */
-export function isSplit(counts: Counts): boolean {
+export function isSplit(counts: VoteCounts): boolean {
   const total = totalOf(counts)
   return total > 0 && counts.every((count) => 100 * (count ?? 0) <= SPLIT_PERCENT_MAX * total)
 }

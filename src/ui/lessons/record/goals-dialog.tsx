@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Draft } from '#teaching/lessons/recording/draft'
+import type { LessonDraft } from '#teaching/lessons/recording/draft'
 import type { Goal } from '#teaching/lessons/recording/recording'
 import { writeDraft } from '#teaching/lessons/recording/write-draft'
 import { Button } from '../../base/controls/button'
@@ -9,7 +9,7 @@ import { usePage } from '../../session/owners/contexts'
 import { endRecording, lessonRecorderStore } from './recorder'
 
 /** Lists the proposed goals of each step, and opens the lesson with the ticked ones in the editor. */
-export function GoalsDialog({ draft }: { readonly draft: Draft }) {
+export function GoalsDialog({ draft }: { readonly draft: LessonDraft }) {
   const page = usePage()
   const [unticked, setUnticked] = useState<readonly Goal[]>([])
   const toggle = (goal: Goal) =>

@@ -1,8 +1,8 @@
 // The recorder's state and actions. `src/teaching/lessons/recording` drafts the lesson.
 import { stepsMax } from '#teaching/lessons/format/limits'
 import { specForStart } from '#teaching/lessons/play/start'
-import { type Draft, draftLesson, rehearse } from '#teaching/lessons/recording/draft'
-import { hasMarks, type Mark, markRun, presetOf } from '#teaching/lessons/recording/recording'
+import { type LessonDraft, draftLesson, rehearse } from '#teaching/lessons/recording/draft'
+import { hasMarks, type StepBoundary, markRun, presetOf } from '#teaching/lessons/recording/recording'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
 import type { Page } from '../../session/owners/page'
@@ -13,7 +13,7 @@ import { recordingStore, storedMarks } from './recording-state'
 
 interface LessonRecorderState {
   /** The end of the `Start`, and of each finished step. */
-  readonly marks: readonly Mark[]
+  readonly marks: readonly StepBoundary[]
   /** What the recorder waits for. Undefined while it waits for the teacher. */
   readonly activity?: string | undefined
   /** Undefined unless the steps are being tried in a new cluster. */
@@ -21,7 +21,7 @@ interface LessonRecorderState {
   /** Why this cluster can't be recorded. Undefined if it can. */
   readonly obstacle?: string | undefined
   /** Undefined unless the teacher is choosing goals. */
-  readonly draft?: Draft | undefined
+  readonly draft?: LessonDraft | undefined
 }
 
 const noPreset =
@@ -32,7 +32,7 @@ const settling = 'Letting the cluster settle…'
 
 export const lessonRecorderStore = pageStore<LessonRecorderState>(() => ({ marks: readMarks() }))
 
-function readMarks(): readonly Mark[] {
+function readMarks(): readonly StepBoundary[] {
   try {
     const marks: unknown = JSON.parse(storedMarks() ?? '[]')
     return Array.isArray(marks) ? marks : []
@@ -42,7 +42,7 @@ function readMarks(): readonly Mark[] {
   }
 }
 
-function setMarks(page: Page, marks: readonly Mark[]): void {
+function setMarks(page: Page, marks: readonly StepBoundary[]): void {
   lessonRecorderStore(page).setState({ marks })
   try {
     sessionItems.removeItem(storageKey('recording'))
@@ -57,7 +57,7 @@ function setMarks(page: Page, marks: readonly Mark[]): void {
 async function whileRecordable(
   page: Page,
   activity: string,
-  action: (marks: readonly Mark[]) => Promise<void>,
+  action: (marks: readonly StepBoundary[]) => Promise<void>,
 ): Promise<void> {
   const store = lessonRecorderStore(page)
   const { present } = page.run
@@ -75,7 +75,7 @@ async function whileRecordable(
   if (page.run.present === present) store.setState({ activity: undefined })
 }
 
-async function addMark(page: Page, marks: readonly Mark[]): Promise<void> {
+async function addMark(page: Page, marks: readonly StepBoundary[]): Promise<void> {
   setMarks(page, [...marks, await markRun(page.run.present.engine.lab)])
   announce(page, `Recording step ${marks.length + 1}.`)
 }
@@ -86,7 +86,7 @@ export const beginRecording = (page: Page): Promise<void> =>
     if (marks.length === 0) await addMark(page, marks)
   })
 
-export const hasRoomForStep = (marks: readonly Mark[]): boolean => marks.length < stepsMax
+export const hasRoomForStep = (marks: readonly StepBoundary[]): boolean => marks.length < stepsMax
 
 export const endStep = (page: Page): Promise<void> =>
   whileRecordable(page, settling, (marks) => addMark(page, marks))

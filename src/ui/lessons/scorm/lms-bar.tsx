@@ -5,7 +5,7 @@ import { pageStore } from '../../session/owners/stores'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { studentStore } from '../homework/homework-dialog'
 import { openLesson } from '../opening'
-import type { Subject } from '../switch-run'
+import type { LessonIdentity } from '../switch-run'
 import type { Lms } from './lms'
 
 /** The outcome of the latest commit. `score` is empty until a commit has confirmed one. */
@@ -15,7 +15,7 @@ const UNREPORTED =
   "Your progress isn't reported yet. Keep this page open, or open it again later in this browser."
 const NEW_ATTEMPT = 'For a new score, start a new attempt from your course page.'
 
-type Props = Subject & { readonly lms: Lms | undefined }
+type Props = LessonIdentity & { readonly lms: Lms | undefined }
 
 /** Adds a line above the page that shows what the LMS receives. */
 export function renderLmsBar(page: Page, props: Props): void {

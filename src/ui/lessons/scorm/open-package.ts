@@ -13,7 +13,7 @@ import { openLesson } from '../opening'
 import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
 import { betterScore, mergeAttempts, noLessonProgress, noProgress } from '../progress-format'
 import { ownLesson } from '../sources'
-import type { Subject } from '../switch-run'
+import type { LessonIdentity } from '../switch-run'
 import { leaveLesson } from '../track-lesson'
 import { createConfirmedCommit } from './confirmed-commit'
 import { countEarlierAttempts } from './earlier-attempts'
@@ -79,7 +79,7 @@ async function restoreProgress(page: Page, lms: Lms, { id, text }: LessonSource)
 }
 
 /** Commits each change at once, because browsers may block an LMS's requests while a page unloads. */
-function startReporting(page: Page, lms: Lms, { source: { id, text }, lesson }: Subject): void {
+function startReporting(page: Page, lms: Lms, { source: { id, text }, lesson }: LessonIdentity): void {
   const commit = createConfirmedCommit(lms)
   let reported = ''
   const report = (isForced: boolean) => {

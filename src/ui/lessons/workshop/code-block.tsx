@@ -3,7 +3,7 @@
 import { Check, Copy, Hourglass, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { LineOutcome } from '#engine/lab/inspections/lines'
-import { type Block, type Command, commandsOf } from '#teaching/workshops/format/workshop'
+import { type Block, type WorkshopCommand, commandsOf } from '#teaching/workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
 import { ManualLink } from '../../base/controls/manual-link'
@@ -83,7 +83,7 @@ function Sample({ text, isMuted }: { readonly text: string; readonly isMuted?: b
   )
 }
 
-function CommandRow({ command }: { readonly command: Command }) {
+function CommandRow({ command }: { readonly command: WorkshopCommand }) {
   const { text, placeholders } = command
   const [edited, setEdited] = useState(
     placeholders.length > 0 && !isEditedAtPrompt(command) ? text : undefined,
@@ -128,7 +128,7 @@ export function InlineCommand({ block }: { readonly block: Block }) {
 const firstLine = (text: string): string => text.split(/[\n\t]/)[0]!
 
 /** Returns how the command's latest run ended. Undefined if it hasn't been run. */
-function useOutcome(command: Command, start: string): LineOutcome | undefined {
+function useOutcome(command: WorkshopCommand, start: string): LineOutcome | undefined {
   const after = workshopStore.use(
     ({ progress }) => progress?.typedAfter?.[commandKey(progress.page, command)],
   )
@@ -141,7 +141,7 @@ function RunButton({
   command,
   edited,
 }: {
-  readonly command: Command
+  readonly command: WorkshopCommand
   readonly edited?: string | undefined
 }) {
   const { run } = useReading()
@@ -178,7 +178,7 @@ function RunButton({
 }
 
 /** The command's gaps, the names that fit, and the choice while it waits for a busy terminal. */
-function CommandNotes({ command }: { readonly command: Command }) {
+function CommandNotes({ command }: { readonly command: WorkshopCommand }) {
   const foreseen = readingStore.use(({ gaps }) => gaps.get(command))
   const reached = useOutcome(command, firstLine(command.text))?.gaps ?? []
   // A stand-in has its own warning.

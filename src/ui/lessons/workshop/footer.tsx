@@ -4,7 +4,7 @@ import { describeGap, distinctGaps } from '#engine/lab/inspections/gaps'
 import type { Workshop } from '#teaching/workshops/format/workshop'
 import { shellWord } from '#teaching/workshops/play/install'
 import { excerptOf } from '#teaching/workshops/play/lines'
-import { type CheckResult, verify } from '#teaching/workshops/play/scripts'
+import { type ScriptResult, verify } from '#teaching/workshops/play/scripts'
 import { Button } from '../../base/controls/button'
 import { ManualLink } from '../../base/controls/manual-link'
 import { saveTabs } from '../../commands/shell/tab-files'
@@ -29,7 +29,7 @@ async function runCheck(
   session: Session,
   workshop: Workshop,
   script: string,
-): Promise<CheckResult> {
+): Promise<ScriptResult> {
   await saveTabs(session)
   return verify(session.engine.lab, workshop, script)
 }
@@ -41,7 +41,7 @@ export function Footer({ page }: { readonly page: number }) {
   const isBusy = preparationStore.use((state) => state.isBusy !== false)
   const hasPassed = workshopStore.use(({ progress }) => progress?.passed?.includes(page))
   /** `result` is undefined while the check runs. */
-  const [latest, setLatest] = useState<{ readonly page: number; readonly result?: CheckResult }>()
+  const [latest, setLatest] = useState<{ readonly page: number; readonly result?: ScriptResult }>()
   const isChecking = latest && !latest.result
   const result =
     latest?.page === page
@@ -108,7 +108,7 @@ export function Footer({ page }: { readonly page: number }) {
   )
 }
 
-function Verdict({ verdict, detail }: CheckResult) {
+function Verdict({ verdict, detail }: ScriptResult) {
   const { Icon, text, tone } = verdicts[verdict]
   return (
     <p className="workshop-note" data-testid="workshop-verdict" data-verdict={verdict}>

@@ -2,14 +2,14 @@ import { useMemo } from 'react'
 import type { KubeObject } from '#engine/api/object'
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { type NameQuery, nameQueryOf } from '#teaching/workshops/format/placeholder-names'
-import type { Command } from '#teaching/workshops/format/workshop'
+import type { WorkshopCommand } from '#teaching/workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
 
 interface Props {
-  readonly command: Command
+  readonly command: WorkshopCommand
   /** The user's version of the command. */
   readonly text: string
   onFill(text: string): void

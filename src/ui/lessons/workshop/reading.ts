@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import type { LineOutcome } from '#engine/lab/inspections/lines'
 import type { ParsedPage } from '#teaching/workshops/format/parse-page'
-import type { Command, Workshop } from '#teaching/workshops/format/workshop'
+import type { WorkshopCommand, Workshop } from '#teaching/workshops/format/workshop'
 import type { Run } from '../../session/owners/run'
 import type { Session } from '../../session/owners/session'
 import { runStore } from '../../session/owners/stores'
@@ -23,7 +23,7 @@ export const useReading = (): Reading => useContext(ReadingContext)!
 interface ReadingState {
   readonly lines: readonly LineOutcome[]
   /** Why each of the page's commands won't work, if that is known. */
-  readonly gaps: ReadonlyMap<Command, string>
+  readonly gaps: ReadonlyMap<WorkshopCommand, string>
   /** The sites from which the user has allowed pictures. */
   readonly pictureHosts: readonly string[]
 }

@@ -2,7 +2,7 @@
 
 import { firstWord } from '#teaching/workshops/format/commands'
 import { opensShell } from '#teaching/workshops/format/needs'
-import type { Command } from '#teaching/workshops/format/workshop'
+import type { WorkshopCommand } from '#teaching/workshops/format/workshop'
 import { readLines } from '#teaching/workshops/play/lines'
 import { small } from '../../base/window-width'
 import { type ShellKeyboard, shellKeyboardsStore } from '../../commands/shell/shell-keyboard'
@@ -26,13 +26,13 @@ type BusyChoice = 'new' | 'interrupt' | 'here' | 'cancel'
 
 interface TypingState {
   /** The commands that wait for their turn. */
-  readonly queued: readonly Command[]
+  readonly queued: readonly WorkshopCommand[]
   /** Set while the first of them waits for a busy terminal. */
   readonly choose?: ((choice: BusyChoice) => void) | undefined
   /** Whether it waits because the terminal is in a pod or on a node, which may lack its program. */
   readonly isElsewhere?: boolean
   /** The command that was last put on the prompt for editing, with the names that were chosen so far. */
-  readonly offered?: { readonly command: Command; readonly line: string } | undefined
+  readonly offered?: { readonly command: WorkshopCommand; readonly line: string } | undefined
 }
 
 export const typingStore = sessionStore<TypingState>(() => ({ queued: [] }))
@@ -85,7 +85,7 @@ export async function typeUnasked(session: Session, line: string): Promise<void>
 }
 
 /** Queues a command, or the user's version of it. One line with placeholders waits on the prompt. */
-export function runCommand(session: Session, command: Command, edited?: string): void {
+export function runCommand(session: Session, command: WorkshopCommand, edited?: string): void {
   const store = typingStore(session)
   const isQueued = () => store.getState().queued.includes(command)
   if (isQueued()) return
@@ -118,17 +118,17 @@ export function runCommand(session: Session, command: Command, edited?: string):
 }
 
 /** The prompt holds one line, so a longer command is edited in the text. */
-export const isEditedAtPrompt = ({ text, placeholders }: Command): boolean =>
+export const isEditedAtPrompt = ({ text, placeholders }: WorkshopCommand): boolean =>
   placeholders.length > 0 && !oneLine(text).includes('\n')
 
 /** A line may have several inline commands. */
-export const commandKey = (page: number, { line, text }: Command): string =>
+export const commandKey = (page: number, { line, text }: WorkshopCommand): string =>
   `${page}:${line}:${text.length}`
 
 const oneLine = (text: string): string => text.replace(/ *\\\n\s*/g, ' ')
 
 /** Resolves to the tab of a shell at its prompt. Undefined if the user cancels. */
-async function findFreeShell(session: Session, command: Command): Promise<number | undefined> {
+async function findFreeShell(session: Session, command: WorkshopCommand): Promise<number | undefined> {
   const [shells, store] = [shellStore(session), typingStore(session)]
   const { terminal } = command
   if (terminal) shells.getState().showWithoutFocus(shells.getState().tabs[terminal - 1]?.id)
@@ -151,7 +151,7 @@ async function findFreeShell(session: Session, command: Command): Promise<number
 async function waitForTurn(
   session: Session,
   keyboard: ShellKeyboard,
-  command: Command,
+  command: WorkshopCommand,
 ): Promise<BusyChoice | boolean> {
   const store = typingStore(session)
   // Many courses leave it to the student to exit a pod's shell. A scenario's nodes have kubectl.

@@ -5,21 +5,21 @@ import { shortenEnd } from '#engine/std/shorten'
  * A field that differs between two versions of an object. The values are formatted as short
  * strings.
  */
-export interface FieldChange {
+export interface FieldDifference {
   /** The path to the field, in which numbers are list indexes. */
   readonly path: readonly (string | number)[]
   readonly from: string
   readonly to: string
 }
 
-export function fieldChanges(before: unknown, after: unknown): readonly FieldChange[] {
-  const changes: FieldChange[] = []
+export function fieldChanges(before: unknown, after: unknown): readonly FieldDifference[] {
+  const changes: FieldDifference[] = []
   compare(before, after, [], changes)
   return changes
 }
 
 /** Formats a field path, such as `spec.containers[0].image`. */
-export function pathText(path: FieldChange['path']): string {
+export function pathText(path: FieldDifference['path']): string {
   return path
     .map((part) => (typeof part === 'number' ? `[${part}]` : `.${part}`))
     .join('')
@@ -29,8 +29,8 @@ export function pathText(path: FieldChange['path']): string {
 function compare(
   before: unknown,
   after: unknown,
-  path: FieldChange['path'],
-  changes: FieldChange[],
+  path: FieldDifference['path'],
+  changes: FieldDifference[],
 ): void {
   if (before === after) return
   if (isPlainObject(before) && isPlainObject(after)) {

@@ -6,13 +6,13 @@ import { Button } from '../../base/controls/button'
 import { DiffView } from '../../marks/diff/diff-view'
 import { lineDiff } from '../../marks/diff/line-diff'
 import { alignKeys, withoutServerFields } from '../../marks/diff/normalize'
-import type { Change } from './changes'
+import type { MomentChange } from './changes'
 
 const ICONS = { added: CirclePlus, changed: CircleDot, gone: CircleMinus }
 const TONES = { added: 'text-green', changed: 'text-amber', gone: 'text-red' }
 
 /** One changed object: a one-line summary, and a YAML diff that the user can expand. */
-export function ChangeRow({ change }: { readonly change: Change }) {
+export function ChangeRow({ change }: { readonly change: MomentChange }) {
   const { title, verb, details } = change
   const [isOpen, setOpen] = useState(false)
   const id = useId()
@@ -44,7 +44,7 @@ export function ChangeRow({ change }: { readonly change: Change }) {
   )
 }
 
-function YamlChange({ change: { title, before, after } }: { readonly change: Change }) {
+function YamlChange({ change: { title, before, after } }: { readonly change: MomentChange }) {
   const lines = useMemo(() => {
     const old = before && fieldsOf(before)
     const current = after && fieldsOf(after)

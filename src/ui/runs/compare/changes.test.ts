@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Node, Pod } from '#engine/api/generated/core-v1'
 import type { KubeObject } from '#engine/api/object'
-import { changesBetween, type Moment } from './changes'
+import { changesBetween, type ComparedMoment } from './changes'
 
 const web = (replicas: number, image: string) =>
   ({
@@ -34,7 +34,7 @@ const node = (status: string) =>
     status: { conditions: [{ type: 'Ready', status }] },
   }) as unknown as Node
 
-const moment = (parts: Partial<Moment>): Moment => ({
+const moment = (parts: Partial<ComparedMoment>): ComparedMoment => ({
   time: 0,
   userObjects: [],
   pods: [],
@@ -42,7 +42,7 @@ const moment = (parts: Partial<Moment>): Moment => ({
   ...parts,
 })
 
-const describeChanges = (before: Partial<Moment>, after: Partial<Moment>) => {
+const describeChanges = (before: Partial<ComparedMoment>, after: Partial<ComparedMoment>) => {
   const { userObjects, podsAndNodes } = changesBetween(moment(before), moment(after))
   return [userObjects, podsAndNodes].map((changes) =>
     changes.map(({ title, verb, details }) => `${title} ${verb}: ${details.join(', ')}`),

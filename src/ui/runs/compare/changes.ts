@@ -4,11 +4,11 @@ import { distinctName } from '#engine/lab/explanations/distinct-names'
 import { statusOf } from '../../kinds/built-in-kinds'
 import { readyStatusOf } from '../../kinds/machine/state'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
-import { type FieldChange, fieldChanges, pathText } from '../../marks/diff/field-changes'
+import { type FieldDifference, fieldChanges, pathText } from '../../marks/diff/field-changes'
 import { withoutServerFields } from '../../marks/diff/normalize'
 
 /** A snapshot of the cluster at one virtual time, for comparison with another snapshot. */
-export interface Moment {
+export interface ComparedMoment {
   /** The virtual time of the snapshot, in microseconds. */
   readonly time: number
   /** The objects that the user created, as manifests. */
@@ -17,7 +17,7 @@ export interface Moment {
   readonly nodes: readonly KubeObject[]
 }
 
-export interface Change {
+export interface MomentChange {
   /** The object's kind and name, such as `Deployment web`. */
   readonly title: string
   readonly verb: 'added' | 'changed' | 'gone'
@@ -27,18 +27,18 @@ export interface Change {
   readonly after?: KubeObject | undefined
 }
 
-export interface Changes {
+export interface MomentChanges {
   /** Changes to the objects that the user created. */
-  readonly userObjects: readonly Change[]
+  readonly userObjects: readonly MomentChange[]
   /** Changes to nodes, and to pods that aren't already listed as the user's objects. */
-  readonly podsAndNodes: readonly Change[]
+  readonly podsAndNodes: readonly MomentChange[]
 }
 
 /** Returns the differences between two moments. Pods in system namespaces are ignored. */
-export function changesBetween(before: Moment, after: Moment): Changes {
+export function changesBetween(before: ComparedMoment, after: ComparedMoment): MomentChanges {
   const userObjects = diffObjects(before.userObjects, after.userObjects, describeManifestChange)
   const listedTitles = new Set(userObjects.map(({ title }) => title))
-  const statusReaderFor = (moment: Moment) => {
+  const statusReaderFor = (moment: ComparedMoment) => {
     const nodeReady = Object.fromEntries(
       moment.nodes.map((node) => [node.metadata.name, readyStatusOf(node as Node)]),
     )
@@ -54,7 +54,7 @@ export function changesBetween(before: Moment, after: Moment): Changes {
       statusBefore(old) === statusAfter(now) ? [] : [`${statusBefore(old)} → ${statusAfter(now)}`]
     return isReplaced ? ['replaced by a new one', ...details] : details
   }
-  const runningObjects = ({ pods, nodes }: Moment) => [
+  const runningObjects = ({ pods, nodes }: ComparedMoment) => [
     ...nodes,
     ...pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace)),
   ]
@@ -79,7 +79,7 @@ function diffObjects(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
   describeChange: DescribeChange,
-): readonly Change[] {
+): readonly MomentChange[] {
   const old = new Map(before.map((object) => [identity(object), object]))
   const now = new Map(after.map((object) => [identity(object), object]))
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((id) => {
@@ -113,8 +113,8 @@ function describeManifestChange(before: KubeObject | undefined, after: KubeObjec
  * Formats a field change. Uses the field's name alone, or its full path if another changed field
  * has the same name.
  */
-function formatFieldChange({ path, from, to }: FieldChange, all: readonly FieldChange[]): string {
-  const nameOf = (one: FieldChange['path']) => one.findLast((part) => typeof part === 'string')
+function formatFieldChange({ path, from, to }: FieldDifference, all: readonly FieldDifference[]): string {
+  const nameOf = (one: FieldDifference['path']) => one.findLast((part) => typeof part === 'string')
   const name = nameOf(path)
   const isUnique = all.filter((other) => nameOf(other.path) === name).length === 1
   return `${isUnique ? name : pathText(path)} ${from} → ${to}`

@@ -5,7 +5,7 @@ import { usePage, useRun, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { openDialog } from '../../session/view/ui-state'
 import { ChangeRow } from './change-row'
-import { type Change, type Changes, changesBetween, type Moment } from './changes'
+import { type MomentChange, type MomentChanges, changesBetween, type ComparedMoment } from './changes'
 
 /** The dialog that lists what changed between the earlier moment on the stage and the present. */
 export default function CompareDialog() {
@@ -16,7 +16,7 @@ export default function CompareDialog() {
   useEffect(() => {
     let isCurrent = true
     if (present) {
-      const show = ([before, after]: readonly [Moment, Moment]) => {
+      const show = ([before, after]: readonly [ComparedMoment, ComparedMoment]) => {
         if (isCurrent) setCompared({ before, after, ...changesBetween(before, after) })
       }
       // Ignore errors: if either session closes during the comparison, the dialog closes with it.
@@ -36,12 +36,12 @@ export default function CompareDialog() {
   )
 }
 
-interface Compared extends Changes {
-  readonly before: Moment
-  readonly after: Moment
+interface Compared extends MomentChanges {
+  readonly before: ComparedMoment
+  readonly after: ComparedMoment
 }
 
-async function momentOf({ engine: { lab } }: Session): Promise<Moment> {
+async function momentOf({ engine: { lab } }: Session): Promise<ComparedMoment> {
   const [{ objects: userObjects }, pods, nodes] = await Promise.all([
     lab.run(Number.POSITIVE_INFINITY),
     lab.objects(['Pod']),
@@ -70,7 +70,7 @@ const ROWS_MAX = 100
 
 interface ListProps {
   readonly title: string
-  readonly changes: readonly Change[]
+  readonly changes: readonly MomentChange[]
 }
 
 function ChangeList({ title, changes }: ListProps) {

@@ -3,7 +3,7 @@
 import { controllerOf, type KubeObject } from '#engine/api/object'
 import type { ClusterTables } from '../objects/cluster-store'
 import { groupKindOf } from '../objects/object-path'
-import type { Change } from '../objects/table'
+import type { TableChange } from '../objects/table'
 import type { AttachedReflectorFactory } from './reflector-factory'
 
 /** In a cluster with at most this many CRDs, every custom kind is watched. */
@@ -12,7 +12,7 @@ export const EAGER_DEFINITIONS_MAX = 15
 /** Loads the kinds that control workloads, and all kinds if there are few. */
 export function loadCustomKinds(cluster: ClusterTables, factory: AttachedReflectorFactory): void {
   const { definitions } = cluster
-  const loadOwners = (changes: readonly Change<KubeObject>[]) => {
+  const loadOwners = (changes: readonly TableChange<KubeObject>[]) => {
     for (const { before, now } of changes) {
       const owner = now && !before ? controllerOf(now) : undefined
       const [group = '', kind = ''] = owner ? groupKindOf(owner).split('/') : []

@@ -1,7 +1,7 @@
 // The diagnosis of a real cluster, from the page's tables.
 
 import { diagnose } from '#engine/explain/diagnosis/diagnose'
-import { ObjectStore } from '#engine/explain/diagnosis/object-store'
+import { IndexedObjects } from '#engine/explain/diagnosis/object-store'
 import { typeOf } from '#engine/explain/references/object-type'
 import type { Diagnosis } from '#engine/lab/diagnosis/diagnosis'
 import { groupBy } from '#engine/std/group-by'
@@ -14,7 +14,7 @@ import { ObjectTable } from '../objects/table'
  * changed and everything is `ok`. The result is undefined until the first lists have arrived.
  */
 export function openDiagnosis(cluster: ClusterStore): (now: number) => Diagnosis | undefined {
-  const objects = new ObjectStore()
+  const objects = new IndexedObjects()
   const tables = Object.values(cluster).filter((table) => table instanceof ObjectTable)
   const copied = new Map<ObjectTable, { version: number; kinds: readonly string[] }>()
   const copy = (table: ObjectTable) => {

@@ -15,7 +15,7 @@ interface CachedResult {
   readonly expiresMs: number
 }
 
-export class Discovery {
+export class DiscoveryCache {
   readonly #transport: Transport
   readonly #defaultNamespace: string
   /**

@@ -7,7 +7,7 @@ import type { Transport } from '#engine/client/transport'
 import type { ReflectorTarget } from '../objects/cluster-store'
 import type { KindAccess } from '../objects/kind-access'
 import type { ReflectorSink } from '../objects/reflector'
-import type { Discovery } from './discovery'
+import type { DiscoveryCache } from './discovery'
 import { isRefusal, messageOf } from './retry-policy'
 import {
   type Closable,
@@ -20,7 +20,7 @@ import {
 /** What the reflectors share between two outages. */
 export interface ClientContext {
   readonly transport: Transport
-  readonly discovery: Discovery
+  readonly discovery: DiscoveryCache
   /** The namespaces of `--namespace`. Empty for all. */
   readonly namespaces: readonly string[]
 }

@@ -21,7 +21,7 @@ export const attachedSpec: ClusterSpec = {
 }
 
 /** The part of the lab channel that Explain and the captions use. */
-export type Narration = Pick<
+export type NarrationChannel = Pick<
   LabChannel,
   'story' | 'storySteps' | 'stepDetails' | 'subscribeCaptions'
 >
@@ -31,7 +31,7 @@ export interface AttachedLabOptions {
   /** Returns the API server's time, in milliseconds since the Unix epoch. */
   readonly nowMs: () => number
   /** Undefined for a lab without stories and captions. */
-  readonly narration?: Narration
+  readonly narration?: NarrationChannel
 }
 
 /** Ages and countdowns have whole seconds, so the clock needs no shorter period. */
@@ -53,7 +53,7 @@ const CONSTANT_STATE = {
   activity: 'playing',
 } as const
 
-const NO_NARRATION: Narration = {
+const NO_NARRATION: NarrationChannel = {
   story: async () => undefined,
   storySteps: async () => undefined,
   stepDetails: async () => undefined,

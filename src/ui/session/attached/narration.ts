@@ -7,7 +7,7 @@ import { ObservedNarration } from '#engine/explain/inferred/observed-narration'
 import type { Caption } from '#engine/lab/explanations/caption'
 import type { ClusterStore } from '../objects/cluster-store'
 import { ObjectTable } from '../objects/table'
-import type { Narration } from './lab'
+import type { NarrationChannel } from './lab'
 
 interface NarrationOptions {
   readonly cluster: ClusterStore
@@ -39,7 +39,7 @@ const NARRATED = [
 ] as const satisfies readonly (keyof ClusterStore)[]
 
 /** Must be called before the first list arrives. */
-export function openNarration({ cluster, nowMs, ended }: NarrationOptions): Narration {
+export function openNarration({ cluster, nowMs, ended }: NarrationOptions): NarrationChannel {
   const now = () => Math.round(nowMs()) * 1000
   const narration = new ObservedNarration()
   const listeners = new Set<(captions: readonly Caption[]) => void>()

@@ -15,7 +15,7 @@ import { hasSameVersion } from '../objects/table'
 import { deriveAsIs } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'
 import { shareStructure } from '../sources/structural-sharing'
-import { Discovery } from './discovery'
+import { DiscoveryCache } from './discovery'
 import { type ClientContext, KindReflector } from './kind-reflector'
 import type { Closable } from './scope-reflector'
 import { withWatchTimeouts } from './watch-timeout'
@@ -91,7 +91,7 @@ export class AttachedReflectorFactory implements ReflectorFactory {
     this.#requests = new AbortController()
     const transport = limitConcurrency(this.#transport, this.#requests.signal)
     const { namespaces, defaultNamespace } = this.#attachment
-    this.#context = { transport, namespaces, discovery: new Discovery(transport, defaultNamespace) }
+    this.#context = { transport, namespaces, discovery: new DiscoveryCache(transport, defaultNamespace) }
     for (const reflector of this.#reflectors) this.#startIfWanted(reflector)
   }
 

@@ -3,7 +3,7 @@
 import type { Status } from '#engine/api/generated/meta-v1'
 import type { ApiResponse } from '#engine/client/request'
 import { foreignResponseReason } from '#engine/lab/host/attachment'
-import type { Attempt, NextAttempt } from '../objects/reflector'
+import type { ListAttempt, NextAttempt } from '../objects/reflector'
 
 /** The wait before the page retries a kind that is forbidden or not served. */
 export const REFUSED_RETRY_MS = 600_000
@@ -57,7 +57,7 @@ export class RetryPolicy {
   }
 
   /** Decides what follows an attempt that ended at `nowMs`. */
-  plan(attempt: Attempt, nowMs: number): NextAttempt {
+  plan(attempt: ListAttempt, nowMs: number): NextAttempt {
     const next =
       attempt.verb === 'list'
         ? this.#planAfterList(attempt, nowMs)
@@ -66,7 +66,7 @@ export class RetryPolicy {
     return next
   }
 
-  #planAfterList({ end }: Attempt, nowMs: number): NextAttempt {
+  #planAfterList({ end }: ListAttempt, nowMs: number): NextAttempt {
     if (end.status === 200) {
       this.#hasListed = true
       if (nowMs < this.#pollsUntilMs) return { verb: 'list', delayMs: POLL_PERIOD_MS }
@@ -81,7 +81,7 @@ export class RetryPolicy {
     return { verb: 'list', delayMs }
   }
 
-  #planAfterWatch({ end, wasOpened, error }: Attempt, nowMs: number): NextAttempt {
+  #planAfterWatch({ end, wasOpened, error }: ListAttempt, nowMs: number): NextAttempt {
     const wasRefusedBefore = this.#wasWatchRefused
     this.#wasWatchRefused = !wasOpened && isRefusal(end)
     if (this.#wasWatchRefused) {

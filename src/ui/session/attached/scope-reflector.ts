@@ -4,7 +4,7 @@ import { type KubeObject, keyOf, resourcePath } from '#engine/api/object'
 import type { ApiResponse } from '#engine/client/request'
 import type { Transport } from '#engine/client/transport'
 import type { ReflectorTarget } from '../objects/cluster-store'
-import { type Attempt, reflect, schedule } from '../objects/reflector'
+import { type ListAttempt, reflect, schedule } from '../objects/reflector'
 import { isRefusal, POLL_PERIOD_MS, REFUSED_RETRY_MS, RetryPolicy } from './retry-policy'
 
 export interface ScopeOptions extends Omit<ReflectorTarget<KubeObject>, 'onHealth'> {
@@ -22,7 +22,7 @@ export interface Closable {
 /** Lists and watches with the retry policy for real clusters. */
 export function reflectScope({ hasListed, onListEnd, ...options }: ScopeOptions): Closable {
   const policy = new RetryPolicy(hasListed, 'definition' in options.resource)
-  const retryPolicy = (attempt: Attempt) => {
+  const retryPolicy = (attempt: ListAttempt) => {
     if (attempt.verb === 'list') onListEnd(attempt.end)
     return policy.plan(attempt, Date.now())
   }

@@ -16,7 +16,7 @@ import { announcedMirrors, browserFetch } from './browser-fetch'
 import { consentStateOf } from './consent-state'
 import { gitHubGet, repositoryRoutes } from './github-fetch'
 import {
-  type Answer,
+  type PromptAnswer,
   ask,
   type ConsentQuestion,
   downloadPromptsStore,
@@ -124,7 +124,7 @@ async function askUnlessQuiet(
   session: Session,
   { signal, isEntered, isLinked }: PageDownload,
   question: ConsentQuestion | FileQuestion,
-): Promise<Answer> {
+): Promise<PromptAnswer> {
   const state = consentStateOf(session)
   const { canceledAtMs = Number.NEGATIVE_INFINITY } = state
   if (!isEntered && !isLinked && performance.now() - canceledAtMs < QUIET_MS) return false
@@ -134,7 +134,7 @@ async function askUnlessQuiet(
 }
 
 async function readSuppliedFile(
-  file: Exclude<Answer, boolean>,
+  file: Exclude<PromptAnswer, boolean>,
   bytesMax: number,
 ): Promise<DownloadResult> {
   if (file.size > bytesMax) return tooLarge(bytesMax)

@@ -24,11 +24,11 @@ export interface FileQuestion {
 }
 
 /** The file, if the user supplied one. Otherwise whether the user agreed. */
-export type Answer = boolean | Pick<Blob, 'size' | 'arrayBuffer'>
+export type PromptAnswer = boolean | Pick<Blob, 'size' | 'arrayBuffer'>
 
 export type Prompt = (ConsentQuestion | FileQuestion) & {
   readonly id: number
-  answer(answer: Answer): void
+  answer(answer: PromptAnswer): void
 }
 
 export const downloadPromptsStore = pageStore<{ readonly prompts: readonly Prompt[] }>(() => ({
@@ -42,11 +42,11 @@ export function ask(
   page: Page,
   question: ConsentQuestion | FileQuestion,
   signal: AbortSignal,
-): Promise<Answer> {
+): Promise<PromptAnswer> {
   if (signal.aborted) return Promise.resolve(false)
   return new Promise((resolve) => {
     const id = ++lastId
-    const answer = (value: Answer) => {
+    const answer = (value: PromptAnswer) => {
       downloadPromptsStore(page).setState(({ prompts }) => ({
         prompts: prompts.filter((prompt) => prompt.id !== id),
       }))
@@ -62,7 +62,7 @@ export function ask(
 /** Answers the open question for a file with a dropped one. Returns false if none is open. */
 export function supplyDroppedFile(
   page: Page,
-  [file]: readonly Exclude<Answer, boolean>[],
+  [file]: readonly Exclude<PromptAnswer, boolean>[],
 ): boolean {
   const [prompt] = downloadPromptsStore(page).getState().prompts
   if (!file || prompt?.kind !== 'file') return false

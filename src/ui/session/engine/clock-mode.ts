@@ -1,11 +1,11 @@
 import type { LabState } from '#engine/lab/state'
 
-export type Speed = number | 'max'
+export type ClockSpeed = number | 'max'
 
 /** The speeds that the user can choose, slowest first. */
-export const allSpeeds: readonly Speed[] = [0.01, 0.1, 1, 10, 60, 'max']
+export const allSpeeds: readonly ClockSpeed[] = [0.01, 0.1, 1, 10, 60, 'max']
 
-export type ClockMode = 'paused' | 'settling' | Speed
+export type ClockMode = 'paused' | 'settling' | ClockSpeed
 
 /** The clock's current mode: paused, fast-forwarding (`settling`), or its speed. */
 export function clockModeOf(lab: LabState | undefined): ClockMode {

@@ -1,6 +1,6 @@
 import type { LabChannel } from '#engine/lab/lab'
 import type { LabState, MachineState } from '#engine/lab/state'
-import type { Source } from '../sources/derive'
+import type { DataSource } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'
 import { isInteracting, nextRefreshDelay } from '../sources/refresh-rate'
 
@@ -8,7 +8,7 @@ import { isInteracting, nextRefreshDelay } from '../sources/refresh-rate'
  * The latest lab state: the physical state of the machines, as opposed to what the API reports.
  * Unchanged parts keep their identity.
  */
-export interface LabStore extends Source {
+export interface LabStore extends DataSource {
   get(): LabState | undefined
   close(): void
 }

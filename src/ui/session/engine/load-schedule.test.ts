@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { LoadSchedule, type Part } from './load-schedule'
+import { LoadSchedule, type PagePart } from './load-schedule'
 
 const window = new EventTarget()
 let controller: AbortController
@@ -16,9 +16,9 @@ afterEach(() => {
 })
 
 /** Each part takes a second to load. */
-function scheduleOf(...parts: Part[]) {
+function scheduleOf(...parts: PagePart[]) {
   const schedule = new LoadSchedule(controller.signal)
-  const started: Part[] = []
+  const started: PagePart[] = []
   for (const part of parts)
     void schedule.add(part, () => {
       started.push(part)

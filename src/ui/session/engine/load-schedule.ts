@@ -8,7 +8,7 @@ import { perPage } from '../owners/stores'
 /** The parts that can wait, in the order in which they load. */
 const parts = ['layers', 'editor', 'drafts', 'details', 'schema', 'offline'] as const
 
-export type Part = (typeof parts)[number]
+export type PagePart = (typeof parts)[number]
 
 /**
  * After an input, the parts wait for this share of the time that the engine took to load. The effect
@@ -21,14 +21,14 @@ const IDLE_WAIT_MS_MAX = 2_000
 const INPUT_EVENTS = ['click', 'keydown', 'paste', 'drop']
 
 interface Job {
-  readonly part: Part
+  readonly part: PagePart
   start(): Promise<unknown>
 }
 
 /** Runs one job at a time, once the engine has loaded, the user pauses and the browser is idle. */
 export class LoadSchedule {
   #jobs: Job[] = []
-  readonly #hurried = new Set<Part>()
+  readonly #hurried = new Set<PagePart>()
   /** Undefined until the engine has loaded. Both times are `performance.now()`. */
   #engineLoadedAtMs: number | undefined
   #inputAtMs: number | undefined
@@ -56,7 +56,7 @@ export class LoadSchedule {
   }
 
   /** Calls `load` in the part's turn, or at once if the part was hurried. */
-  add<T>(part: Part, load: () => Promise<T>): Promise<T> {
+  add<T>(part: PagePart, load: () => Promise<T>): Promise<T> {
     if (this.#hurried.has(part)) return load()
     return new Promise((resolve, reject) => {
       this.#jobs.push({ part, start: () => load().then(resolve, reject) })
@@ -66,7 +66,7 @@ export class LoadSchedule {
   }
 
   /** Starts a part's jobs now and from now on, because an action needs it. */
-  hurry(part: Part): void {
+  hurry(part: PagePart): void {
     this.#hurried.add(part)
     const own = this.#jobs.filter((job) => job.part === part)
     this.#jobs = this.#jobs.filter((job) => job.part !== part)
@@ -108,7 +108,7 @@ export const loadScheduleOf: (page: Page) => LoadSchedule = perPage((page) => {
 })
 
 /** Preloads a lazy component in its part's turn. Returns whether it has loaded. */
-export function useScheduled(part: Part, component: { preload(): Promise<void> }): boolean {
+export function useScheduled(part: PagePart, component: { preload(): Promise<void> }): boolean {
   const page = usePage()
   const [isLoaded, setIsLoaded] = useState(false)
   useEffect(() => {

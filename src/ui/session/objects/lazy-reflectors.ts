@@ -9,7 +9,7 @@ import {
   VOLUMEATTACHMENTS,
 } from '#engine/api/resources'
 import type { ClusterStore, ReflectorFactory } from './cluster-store'
-import { type CustomKind, customKinds, kindOfPlural, pluralOf } from './object-path'
+import { type CustomKindInfo, customKinds, kindOfPlural, pluralOf } from './object-path'
 import type { ObjectTable } from './table'
 
 type Tables = Pick<
@@ -86,7 +86,7 @@ export function reflectLazily(factory: ReflectorFactory, tables: Tables): Closab
 }
 
 /** Identifies a custom kind's reflector. A new generation can change the objects' defaults. */
-function idOf({ definition: { metadata } }: CustomKind): string {
+function idOf({ definition: { metadata } }: CustomKindInfo): string {
   return `${metadata.uid}/${metadata.generation}`
 }
 
@@ -94,7 +94,7 @@ function idOf({ definition: { metadata } }: CustomKind): string {
  * Returns the kind that a CRD defines, in its storage version if that is served, because that needs
  * no conversion. Undefined if nothing is served, and for the Gateway API, which has its own tables.
  */
-export function customKindOf(definition: CustomResourceDefinition): CustomKind | undefined {
+export function customKindOf(definition: CustomResourceDefinition): CustomKindInfo | undefined {
   const { group, names, scope, versions } = definition.spec
   const served = versions.filter((version) => version.served)
   const version = served.find(({ storage }) => storage) ?? served[0]

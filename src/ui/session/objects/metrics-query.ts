@@ -9,17 +9,17 @@ import { isUp, type LabStore } from '../engine/lab-store'
 import type { Derived } from '../sources/derive'
 
 /** CPU in millicores, and memory in bytes. */
-export interface Usage {
+export interface PodMetricsUsage {
   readonly cpu: number
   readonly memory: number
 }
 
 /** One measurement of a node or a pod. */
-export interface Sample extends Usage {
+export interface Sample extends PodMetricsUsage {
   /** The end of the measured window, in milliseconds since 1970. */
   readonly timestampMs: number
   /** The usage of each container of a pod, by name. Empty for a node. */
-  readonly containers: { readonly [name: string]: Usage }
+  readonly containers: { readonly [name: string]: PodMetricsUsage }
 }
 
 export interface MetricsResult {
@@ -45,7 +45,7 @@ const INTERVAL_MS_MIN = 400
 const INTERVAL_MS_PER_SAMPLE = 1
 
 /** The client that all of a session's queries share. Times in microseconds are the cluster's. */
-export interface MetricsClient {
+export interface MetricsPoller {
   readonly transport: Transport
   readonly lab: LabStore
   /** The real time after which a request without a response counts as failed. */
@@ -69,7 +69,7 @@ export const REAL_CLUSTER_LIMITS = {
 /** Requests a path whenever a new sample is due in virtual time, and only while it has listeners. */
 export class MetricsQuery implements Derived<MetricsResult> {
   version = 0
-  readonly #client: MetricsClient
+  readonly #client: MetricsPoller
   readonly #path: string
   readonly #listeners = new Set<() => void>()
   #result = NOT_LOADED
@@ -78,7 +78,7 @@ export class MetricsQuery implements Derived<MetricsResult> {
   #isBusy = false
   #unsubscribe: (() => void) | undefined
 
-  constructor(client: MetricsClient, path: string) {
+  constructor(client: MetricsPoller, path: string) {
     this.#client = client
     this.#path = path
   }
@@ -165,13 +165,13 @@ function sampleOf(item: Measurement): Sample {
   const containers = (item.containers ?? []).map(
     ({ name, usage }) => [name, usageOf(usage)] as const,
   )
-  const sum = (resource: keyof Usage) =>
+  const sum = (resource: keyof PodMetricsUsage) =>
     containers.reduce((total, [, usage]) => total + usage[resource], 0)
   const total = { cpu: sum('cpu'), memory: sum('memory') }
   return { ...total, timestampMs, containers: Object.fromEntries(containers) }
 }
 
-function usageOf(usage: ResourceUsage): Usage {
+function usageOf(usage: ResourceUsage): PodMetricsUsage {
   const [cpu, memory] = [parseQuantity(usage.cpu), parseQuantity(usage.memory)]
   return {
     cpu: cpu.ok ? quantityMilliValue(cpu.quantity) : 0,

@@ -11,7 +11,7 @@ import { type Derived, derive, deriveAsIs } from '../sources/derive'
 import { useValue } from '../sources/hooks'
 import { accessTo } from './kind-access'
 import {
-  type MetricsClient,
+  type MetricsPoller,
   MetricsQuery,
   type MetricsResult,
   NOT_LOADED,
@@ -29,7 +29,7 @@ const LISTED_PODS_MAX = 3000
 const LISTED_NAMESPACES_MAX = 5
 
 const clientOf = perSession(
-  (session): MetricsClient => ({
+  (session): MetricsPoller => ({
     ...(supports(session, 'clock') ? SIMULATOR_LIMITS : REAL_CLUSTER_LIMITS),
     transport: session.engine.transport,
     lab: session.lab,

@@ -11,7 +11,7 @@ export { pluralOf }
 const kindByPlural = new Map(builtInKinds.map((kind) => [pluralOf(kind), kind]))
 
 /** A kind that a CRD defines, in the version that the page reads. */
-export interface CustomKind extends ResourceRef {
+export interface CustomKindInfo extends ResourceRef {
   readonly definition: CustomResourceDefinition
 }
 
@@ -19,7 +19,7 @@ export interface CustomKind extends ResourceRef {
  * The custom kinds that the page has seen, by `group/Kind`. A kind outlives its CRD here, because the
  * inspector still shows deleted objects.
  */
-export const customKinds = new Map<string, CustomKind>()
+export const customKinds = new Map<string, CustomKindInfo>()
 
 type TypeMeta = Pick<KubeObject, 'apiVersion' | 'kind'>
 
@@ -29,7 +29,7 @@ export function groupKindOf({ apiVersion = '', kind = '' }: TypeMeta): string {
 }
 
 /** Undefined if the object is of a built-in kind. */
-export function customKindFor(object: TypeMeta): CustomKind | undefined {
+export function customKindFor(object: TypeMeta): CustomKindInfo | undefined {
   return customKinds.get(groupKindOf(object))
 }
 

@@ -30,7 +30,7 @@ export type ReflectorHealth =
   | { readonly state: 'lost'; readonly code: number; readonly message: string }
 
 /** A list or a watch that has ended. */
-export interface Attempt {
+export interface ListAttempt {
   readonly verb: 'list' | 'watch'
   /** The last response of a list, or the end of a watch. */
   readonly end: ApiResponse
@@ -57,7 +57,7 @@ export interface ReflectorOptions<T extends KubeObject> {
    * Decides what follows each attempt. Undefined if that is the simulator's policy, which retries
    * quickly because its cluster starts within seconds and requests cost little.
    */
-  readonly retryPolicy?: (attempt: Attempt) => NextAttempt
+  readonly retryPolicy?: (attempt: ListAttempt) => NextAttempt
   /** Calls `action` after a delay in milliseconds. Returns the function that cancels it. */
   readonly schedule: (action: () => void, milliseconds: number) => () => void
 }
@@ -250,7 +250,7 @@ class Reflector<T extends KubeObject> {
     else if (event.type !== 'BOOKMARK') sink.put(this.#withTypeMeta(object), true)
   }
 
-  #continueAfter(attempt: Attempt): void {
+  #continueAfter(attempt: ListAttempt): void {
     const { verb, delayMs } =
       this.#options.retryPolicy?.(attempt) ?? this.#planForSimulator(attempt)
     if (this.#closed) return
@@ -259,7 +259,7 @@ class Reflector<T extends KubeObject> {
     else this.#cancel = this.#options.schedule(() => this.retryNow(), delayMs)
   }
 
-  #planForSimulator({ verb, end, error }: Attempt): NextAttempt {
+  #planForSimulator({ verb, end, error }: ListAttempt): NextAttempt {
     if (verb === 'list' && end.status === 200) return { verb: 'watch', delayMs: 0 }
     const isExpired = verb === 'watch' && (error?.code === 410 || end.status === 410)
     if (isExpired && this.#hasReceivedEvent) return { verb: 'list', delayMs: 0 }

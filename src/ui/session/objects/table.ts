@@ -6,7 +6,7 @@ type Listener = () => void
  * One object before and after a flush. `before` is undefined if it was added, and `now` if it was
  * deleted.
  */
-export interface Change<T> {
+export interface TableChange<T> {
   readonly key: string
   readonly before: T | undefined
   readonly now: T | undefined
@@ -21,7 +21,7 @@ export interface Delivery<T> {
 }
 
 type DeliveryListener<T> = (delivery: Delivery<T>) => void
-type ChangeListener<T> = (changes: readonly Change<T>[]) => void
+type ChangeListener<T> = (changes: readonly TableChange<T>[]) => void
 
 /** A flush with more changes than this re-sorts all keys instead of inserting each one. */
 const RESORT_THRESHOLD = 100
@@ -154,7 +154,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     this.#isListed = this.#hasList
     if (this.#pending.size === 0) return []
     const toNotify = new Set<Listener>()
-    const changes: Change<T>[] = []
+    const changes: TableChange<T>[] = []
     if (this.#pending.size > RESORT_THRESHOLD) this.#keys = undefined
     for (const [key, object] of this.#pending) {
       const before = this.#objects.get(key)

@@ -1,9 +1,9 @@
 import type { StartEngine } from '#hosts/worker/client'
 import { type PageStorage, storageInBrowser, storageOfExample } from '../../base/page-storage'
 import type { Editor, Features, StageCommands } from './features'
-import { Owner } from './owner'
+import { StateOwner } from './owner'
 import type { Run } from './run'
-import type { Capabilities, Session } from './session'
+import type { SessionCapabilities, Session } from './session'
 
 export interface PageOptions {
   readonly startEngine: StartEngine
@@ -14,7 +14,7 @@ export interface PageOptions {
   /** The user's own page, if this one plays an example in front of it. */
   readonly home?: Page
   /** What its sessions offer. The default is all that the simulator can do. */
-  readonly capabilities?: Capabilities
+  readonly capabilities?: SessionCapabilities
   /** The element in which the page's shortcuts work. The default is the whole window. */
   readonly keyScope?: HTMLElement | undefined
 }
@@ -25,7 +25,7 @@ let lastPageId = 0
  * One app or player. It owns the state that outlives a run, such as the settings, the editor's tabs
  * and the open lesson. It notifies its listeners when `run`, or a field of that run, changes.
  */
-export class Page extends Owner {
+export class Page extends StateOwner {
   readonly id = ++lastPageId
   readonly startEngine: StartEngine
   readonly features: Features
@@ -36,7 +36,7 @@ export class Page extends Owner {
   /** Whether this page plays an example in front of `home`. Only its layout may depend on that. */
   readonly isExample: boolean
   readonly storage: PageStorage
-  readonly capabilities: Capabilities
+  readonly capabilities: SessionCapabilities
   /** Undefined while no stage is mounted. */
   stage: StageCommands | undefined
   #run: Run | undefined

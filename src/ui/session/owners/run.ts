@@ -1,5 +1,5 @@
 import type { RunStart } from '../runs/run-start'
-import { Owner } from './owner'
+import { StateOwner } from './owner'
 import type { Page } from './page'
 import type { Session } from './session'
 
@@ -7,7 +7,7 @@ import type { Session } from './session'
  * One execution of a cluster, with the earlier moment of it that the user may have gone back to. It owns
  * the state that stays during such a rewind, such as the selection.
  */
-export class Run extends Owner {
+export class Run extends StateOwner {
   readonly page: Page
   #start: RunStart
   #present: Session

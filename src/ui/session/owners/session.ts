@@ -5,7 +5,7 @@ import type { EngineClient } from '#hosts/worker/client'
 import type { LabStore } from '../engine/lab-store'
 import type { ClusterStore } from '../objects/cluster-store'
 import { type Derived, derive } from '../sources/derive'
-import { Owner } from './owner'
+import { StateOwner } from './owner'
 import type { Page } from './page'
 
 /**
@@ -37,7 +37,7 @@ export type Capability =
   | 'directWrites'
   | 'impersonation'
 
-export interface Capabilities {
+export interface SessionCapabilities {
   has(capability: Capability): boolean
 }
 
@@ -51,14 +51,14 @@ export interface SessionParts {
   readonly loadingStatus?: Derived<string | undefined> | undefined
   /** These three differ on a real cluster. */
   readonly attachment?: Attachment
-  readonly capabilities?: Capabilities
+  readonly capabilities?: SessionCapabilities
   readonly api?: Derived<ApiHealth>
 }
 
 let lastSessionId = 0
 
 /** The page's connection to one running cluster. It owns the state about that cluster. */
-export class Session extends Owner {
+export class Session extends StateOwner {
   readonly id = ++lastSessionId
   readonly page: Page
   readonly spec: ClusterSpec
@@ -66,7 +66,7 @@ export class Session extends Owner {
   readonly hasPast: boolean
   /** The real cluster that the page is attached to. Undefined in the simulator. */
   readonly attachment: Attachment | undefined
-  readonly capabilities: Capabilities
+  readonly capabilities: SessionCapabilities
   readonly engine: EngineClient
   readonly cluster: ClusterStore
   readonly lab: LabStore

@@ -3,15 +3,15 @@
 import { createStore, type ExtractState, type StoreApi, useStore } from 'zustand'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { SettingName, Settings } from '../../base/saved-data'
-import { derive, type Source } from '../sources/derive'
+import { derive, type DataSource } from '../sources/derive'
 import { usePage, useRun, useSession } from './contexts'
-import type { Definition, Owner } from './owner'
+import type { ValueDefinition, StateOwner } from './owner'
 import type { Page } from './page'
 import type { Run } from './run'
 import type { Session } from './session'
 
 /** A zustand store, which is also a source for `derive`. */
-export type Store<T> = StoreApi<T> & Source
+export type Store<T> = StoreApi<T> & DataSource
 
 type ReadOnlyStore<T> = Omit<Store<T>, 'setState'>
 
@@ -25,7 +25,7 @@ type Init<O, T, Initial = T> = (set: Store<T>['setState'], get: () => T, owner: 
 /** Starts a store's effects. One on anything that outlives the owner must end with the owner. */
 type Start<O, T> = (store: Store<T>, owner: O) => void
 
-function defineValue<O extends Owner, T>(definition: Definition<O, T>): (owner: O) => T {
+function defineValue<O extends StateOwner, T>(definition: ValueDefinition<O, T>): (owner: O) => T {
   return (owner) => owner.own(definition)
 }
 
@@ -44,7 +44,7 @@ export const perRun = <T>(create: (run: Run) => T): ((run: Run) => T) => defineV
 export const perSession = <T>(create: (session: Session) => T): ((session: Session) => T) =>
   defineValue({ create })
 
-function defineStore<O extends Owner, T>(
+function defineStore<O extends StateOwner, T>(
   useOwner: () => O,
   init: Init<O, T>,
   start?: Start<O, T>,
@@ -81,7 +81,7 @@ export function homeStore<T>(init: Init<Page, T>, start?: Start<Page, T>): Store
 }
 
 /** Defines a read-only store that is derived from others of the page. It notifies only of changes. */
-export function computedStore<T>(sources: ((page: Page) => Source)[], compute: (page: Page) => T) {
+export function computedStore<T>(sources: ((page: Page) => DataSource)[], compute: (page: Page) => T) {
   const create = (page: Page): ReadOnlyStore<T> => {
     const stores = sources.map((source) => source(page))
     const value = derive(stores, () => compute(page))

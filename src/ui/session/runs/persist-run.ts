@@ -1,4 +1,4 @@
-import type { Outcome } from '#engine/lab/runs/outcome'
+import type { RunOutcome } from '#engine/lab/runs/outcome'
 import { canWriteSettings } from '../../base/saved-data'
 import { isUp } from '../engine/lab-store'
 import type { Page } from '../owners/page'
@@ -74,7 +74,7 @@ class RunPersister {
   readonly #id: string | undefined
   #hasSettings = false
   #last: StoredRun | undefined
-  #outcome: Outcome | undefined
+  #outcome: RunOutcome | undefined
   #name: string | undefined
   #checkedAtMs = 0
   #isOpenWorkStored = true

@@ -1,8 +1,8 @@
 // A rewind shows an earlier moment of a run in a second session, while the present one is paused.
 import type { RecordingPlan } from '#engine/lab/runs/moment'
-import { type Input, isSpeed, type RunHistory } from '#engine/lab/runs/run'
+import { type RunInput, isSpeed, type RunHistory } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
-import type { Speed } from '../engine/clock-mode'
+import type { ClockSpeed } from '../engine/clock-mode'
 import { openSession } from '../open-session'
 import type { Run } from '../owners/run'
 import type { Session } from '../owners/session'
@@ -22,7 +22,7 @@ interface RewindState {
   /** Whether the rewind shows another person's cluster, from which the run can't continue. */
   readonly isForeign?: boolean
   /** The speed at which the present resumes. */
-  readonly speed: Speed
+  readonly speed: ClockSpeed
   /** The session that replays the run in the background, and its end. Undefined if there is none. */
   readonly replay?: { readonly session: Session; readonly until: number } | undefined
 }
@@ -88,7 +88,7 @@ export function cancelReplay(run: Run): void {
 }
 
 /** Shows a paused session at an earlier moment. The run closes it when the rewind ends. */
-export function beginRewind(run: Run, session: Session, resumeSpeed: Speed = 0): void {
+export function beginRewind(run: Run, session: Session, resumeSpeed: ClockSpeed = 0): void {
   if (!run.isRewind) {
     void flushRun(run.page)
     rewindStore(run).setState({ speed: resumeSpeed })
@@ -116,7 +116,7 @@ export async function continueFromRewind(run: Run): Promise<void> {
   restoreDirection(page)
 }
 
-async function sendSpeed({ engine }: Session, speed: Speed): Promise<void> {
+async function sendSpeed({ engine }: Session, speed: ClockSpeed): Promise<void> {
   await engine.lab.command([{ type: 'speed', speed }]).catch(() => [])
 }
 
@@ -124,7 +124,7 @@ async function sendSpeed({ engine }: Session, speed: Speed): Promise<void> {
  * Returns the history up to `requestedTime`. It never ends before the end of the cluster's boot, which is
  * when the first speed input was recorded.
  */
-export function historyUntil(inputs: readonly Input[], requestedTime: number): RunHistory {
+export function historyUntil(inputs: readonly RunInput[], requestedTime: number): RunHistory {
   const time = Math.max(requestedTime, inputs.find(isSpeed)?.at ?? 0)
   return { inputs: inputs.filter(({ at }) => at <= time), time }
 }

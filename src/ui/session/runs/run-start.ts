@@ -1,5 +1,5 @@
 import type { Moment } from '#engine/lab/runs/moment'
-import type { Outcome } from '#engine/lab/runs/outcome'
+import type { RunOutcome } from '#engine/lab/runs/outcome'
 import type { RunHistory } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import type { Subject } from '../subject'
@@ -21,7 +21,7 @@ export interface RunStart {
   /** The captions that an earlier version stored. Their type belongs to a higher layer. */
   readonly captions?: readonly unknown[] | undefined
   /** The run's final objects and state, for restoring it without replaying its history. */
-  readonly outcome?: Outcome | undefined
+  readonly outcome?: RunOutcome | undefined
   /** Whether the run is restored from its final state only, without replaying its inputs. */
   readonly isHistorySkipped?: boolean
   /** The editor tabs from a shared link or a run file. */

@@ -22,8 +22,8 @@ import {
 } from 'idb-keyval'
 import type { KubeObject } from '#engine/api/object'
 import type { Build } from '#engine/lab/runs/build'
-import type { FinalState, Outcome } from '#engine/lab/runs/outcome'
-import type { Input, RunHistory } from '#engine/lab/runs/run'
+import type { FinalState, RunOutcome } from '#engine/lab/runs/outcome'
+import type { RunInput, RunHistory } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey, storageName } from '../../base/saved-data'
@@ -92,8 +92,8 @@ export const workshopKey = (id: string) => `workshop/${id}`
 const nameKey = (id: string) => `${id}/name`
 
 /** The data that changed since a run was last written. */
-interface RunUpdate extends Partial<Outcome> {
-  readonly inputs: readonly Input[]
+interface RunUpdate extends Partial<RunOutcome> {
+  readonly inputs: readonly RunInput[]
   readonly copy?: CopyRecord | undefined
   /** Whether the update builds on an earlier write. */
   readonly isPartial?: boolean
@@ -124,7 +124,7 @@ export function putRun(run: StoredRun, update: RunUpdate): Promise<boolean> {
  */
 export async function pastOf(run: StoredRun): Promise<RunHistory | undefined> {
   const pieceKeys = Array.from({ length: run.pieces }, (_, piece) => pieceKey(run.id, piece))
-  const pieces = await getMany<readonly Input[]>(pieceKeys, store())
+  const pieces = await getMany<readonly RunInput[]>(pieceKeys, store())
   const inputs = pieces.flatMap((piece) => piece ?? [])
   return inputs.length === run.inputs ? { inputs, time: run.time } : undefined
 }
@@ -139,7 +139,7 @@ export async function findListedRun(id: string): Promise<ListedRun | undefined> 
   return run && { ...run, name }
 }
 
-export async function outcomeOf(id: string): Promise<Outcome> {
+export async function outcomeOf(id: string): Promise<RunOutcome> {
   const [objects, state] = await getMany<unknown>([objectsKey(id), stateKey(id)], store())
   return {
     objects: (objects ?? []) as readonly KubeObject[],

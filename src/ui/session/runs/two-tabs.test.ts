@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto'
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { clear, createStore } from 'idb-keyval'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import type { Input } from '#engine/lab/runs/run'
+import type { RunInput } from '#engine/lab/runs/run'
 import type { LabState } from '#engine/lab/state'
 import { type Random, randomStream } from '#engine/sim/random'
 import { Run } from '../owners/run'
@@ -59,12 +59,12 @@ afterAll(() => {
   vi.unstubAllGlobals()
 })
 
-const noteOf = (input: Input) =>
+const noteOf = (input: RunInput) =>
   'request' in input ? [(input.request.body as { metadata: { name: string } }).metadata.name] : []
 
 /** A fake cluster that only records its inputs, and the page that persists it. */
 class Cluster {
-  readonly inputs: Input[]
+  readonly inputs: RunInput[]
   readonly page = pageFixture()
 
   constructor(start: RunStart) {

@@ -1,12 +1,12 @@
 import { shareStructure } from './structural-sharing'
 
 /** An observable data source. `version` increases with every change. */
-export interface Source {
+export interface DataSource {
   subscribe(listener: () => void): () => void
   readonly version: number
 }
 
-export interface Derived<T> extends Source {
+export interface Derived<T> extends DataSource {
   /** Returns the derived value, which keeps its identity until a part of it changes. */
   get(): T
 }
@@ -16,7 +16,7 @@ export interface Derived<T> extends Source {
  * Unchanged parts of plain data keep their identity.
  */
 export function derive<T>(
-  sources: readonly Source[],
+  sources: readonly DataSource[],
   compute: (previous: T | undefined) => T,
 ): Derived<T> {
   return deriveWith(sources, compute, shareStructure)
@@ -27,14 +27,14 @@ export function derive<T>(
  * identity.
  */
 export function deriveAsIs<T>(
-  sources: readonly Source[],
+  sources: readonly DataSource[],
   compute: (previous: T | undefined) => T,
 ): Derived<T> {
   return deriveWith(sources, compute, (_, next) => next)
 }
 
 function deriveWith<T>(
-  sources: readonly Source[],
+  sources: readonly DataSource[],
   compute: (previous: T | undefined) => T,
   share: (previous: T | undefined, next: T) => T,
 ): Derived<T> {

@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine/api/object'
 import type { LabState } from '#engine/lab/state'
 import type { ObjectTable } from '../objects/table'
 import { useSession } from '../owners/contexts'
-import { type Derived, derive, type Source } from './derive'
+import { type Derived, derive, type DataSource } from './derive'
 
 /** Reads one object from a table, and re-renders only when that object changes. */
 export function useObject<T extends KubeObject>(table: ObjectTable<T>, key: string): T | undefined {
@@ -19,7 +19,7 @@ export function useAll<T extends KubeObject>(table: ObjectTable<T>): readonly T[
   return useSyncExternalStore(subscribe, () => table.all())
 }
 
-export function useValue<T>(source: Derived<T> | (Source & { get(): T })): T {
+export function useValue<T>(source: Derived<T> | (DataSource & { get(): T })): T {
   return useSyncExternalStore(source.subscribe, source.get)
 }
 

@@ -1,7 +1,7 @@
 import { BaseSource } from './mutable-source'
 
 /** A module as a source. The first `get` starts to load it, and it is undefined until it arrives. */
-export class LazyModule<T> extends BaseSource {
+export class LazySource<T> extends BaseSource {
   readonly #load: () => Promise<T>
   #module: T | undefined
   #loading: Promise<void> | undefined

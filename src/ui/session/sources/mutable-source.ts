@@ -1,8 +1,8 @@
-import type { Derived, Source } from './derive'
+import type { Derived, DataSource } from './derive'
 import { shareStructure } from './structural-sharing'
 
 /** The version and the listeners of a source. A subclass calls `notify` after each change. */
-export abstract class BaseSource implements Source {
+export abstract class BaseSource implements DataSource {
   version = 0
   readonly #listeners = new Set<() => void>()
 

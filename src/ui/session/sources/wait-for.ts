@@ -1,11 +1,11 @@
-import type { Source } from './derive'
+import type { DataSource } from './derive'
 
 /**
  * Resolves to the first truthy value of `read`, which runs now and after each change of a source.
  * Resolves to undefined if `signal` aborts first.
  */
 export function waitFor<T>(
-  sources: readonly Pick<Source, 'subscribe'>[],
+  sources: readonly Pick<DataSource, 'subscribe'>[],
   read: () => T | false | undefined,
   signal?: AbortSignal,
 ): Promise<T | undefined> {

@@ -20,7 +20,7 @@ export interface LessonSource {
 }
 
 /** The position of the choice that the user predicted, or that the user skipped the question. */
-export type Answer = number | 'skipped'
+export type PredictedChoice = number | 'skipped'
 
 /**
  * A part of a presented step. Only an example has an `intro`, before its first step. `task` has the question or the
@@ -31,7 +31,7 @@ export type Slide = 'intro' | 'task' | 'run' | 'answer'
 /** What the user has answered and revealed since the step began. */
 export interface StepView {
   /** Undefined while the question is open, and in a step without one. */
-  readonly answer?: Answer | undefined
+  readonly answer?: PredictedChoice | undefined
   readonly hintsShown: number
   readonly isSolutionShown: boolean
   /** The lines of the file blocks that have opened as tabs, which the user may have edited since. */

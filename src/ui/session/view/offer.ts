@@ -25,13 +25,13 @@ const RANKS = [
   'idle',
 ] as const
 
-export interface Message {
+export interface NarratorMessage {
   /** The test id of the message's text. */
   readonly id: string
   readonly rank: (typeof RANKS)[number]
   readonly tone: CaptionTone | 'busy'
   /** The tone of the sign before the text. The default is `tone`. */
-  readonly sign?: Message['tone'] | undefined
+  readonly sign?: NarratorMessage['tone'] | undefined
   readonly text: string
   /** Follows the text, in lighter type. */
   readonly detail?: string | undefined
@@ -40,7 +40,7 @@ export interface Message {
   /** The kind of a result, for `data-outcome`. */
   readonly outcome?: string | undefined
   /** The narrator's second place: what is wrong now. `action` is then its action. */
-  readonly problem?: Pick<Message, 'tone' | 'text' | 'detail'> | undefined
+  readonly problem?: Pick<NarratorMessage, 'tone' | 'text' | 'detail'> | undefined
   readonly action?: MessageAction | undefined
   /** A second button, such as one that corrects the guess on which the problem rests. */
   readonly otherAction?: MessageAction | undefined
@@ -63,10 +63,10 @@ interface MessageAction {
 }
 
 /** The messages of the mounted `Offer`s, in the order in which they appeared. */
-export const offersStore = pageStore<ReadonlyMap<string, Message>>(() => new Map())
+export const offersStore = pageStore<ReadonlyMap<string, NarratorMessage>>(() => new Map())
 
 /** Offers a message for as long as it is mounted. It is announced once, even if it is only listed. */
-export function Offer(message: Message): null {
+export function Offer(message: NarratorMessage): null {
   const page = usePage()
   const key = useId()
   useLayoutEffect(() => offersStore(page).setState((old) => new Map(old).set(key, message), true))
@@ -82,10 +82,10 @@ export function Offer(message: Message): null {
   return null
 }
 
-const TONE_ORDER: readonly Message['tone'][] = ['warn', 'busy', 'bad']
+const TONE_ORDER: readonly NarratorMessage['tone'][] = ['warn', 'busy', 'bad']
 
 /** Sorts messages by rank, then by how bad they are, the newest first. An idle one is kept only alone. */
-export function byUrgency(messages: Iterable<Message>): readonly Message[] {
+export function byUrgency(messages: Iterable<NarratorMessage>): readonly NarratorMessage[] {
   return [...messages]
     .reverse()
     .sort(

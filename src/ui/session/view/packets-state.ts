@@ -1,4 +1,4 @@
-import type { Speed } from '../engine/clock-mode'
+import type { ClockSpeed } from '../engine/clock-mode'
 import { pageStore } from '../owners/stores'
 
 /** Whether the user has asked for the messages between machines. */
@@ -7,4 +7,4 @@ export const packetsStore = pageStore(() => ({ isOn: false }))
 /** Faster messages can't be followed by eye. */
 export const PACKETS_SPEED_MAX = 0.1
 
-export const isSlowEnough = (speed: Speed): boolean => speed !== 'max' && speed <= PACKETS_SPEED_MAX
+export const isSlowEnough = (speed: ClockSpeed): boolean => speed !== 'max' && speed <= PACKETS_SPEED_MAX

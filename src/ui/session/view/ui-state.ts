@@ -3,7 +3,7 @@ import { small } from '../../base/window-width'
 import type { Page } from '../owners/page'
 import { pageStore, runStore } from '../owners/stores'
 import type { Subject } from '../subject'
-import type { Message } from './offer'
+import type { NarratorMessage } from './offer'
 import { raisePanel } from './panel-order'
 
 /** A menu item for a subject that did not fit on the stage. */
@@ -32,7 +32,7 @@ export interface Notice {
   readonly id: number
   readonly tone: 'plain' | 'good' | 'bad'
   readonly text: string
-  readonly action?: Message['action']
+  readonly action?: NarratorMessage['action']
   /** When the notice was posted, as `performance.now()`. */
   readonly atMs: number
   /** The session in which the reported action happened. Undefined if the notice reports none. */

@@ -8,7 +8,7 @@ import { CallHandle } from '../calls/call-handle'
 import { VisitorsCard } from '../requests/visitors-card'
 import type { Flow } from '../surface/surface'
 import type { StageEdge } from '../surface/surface-geometry'
-import type { Scene } from './app-geometry'
+import type { MapScene } from './app-geometry'
 import { VISITORS } from './app-map'
 import { AppWire, linkText, type WireEdge } from './app-wire'
 import { CompactCard } from './compact/compact-card'
@@ -67,7 +67,7 @@ function nodeAt(id: string, { x, y, ...size }: Rect, content: ReactNode): Node {
   }
 }
 
-function releaseNodes({ map, layout }: Pick<Scene, 'map' | 'layout'>): Node[] {
+function releaseNodes({ map, layout }: Pick<MapScene, 'map' | 'layout'>): Node[] {
   // A compact map is ordered by its calls alone, so a release's cards may not be together.
   const isExclusive = ([id, rect]: readonly [string, Rect]) =>
     [...map.objects.values()].every(
@@ -84,7 +84,7 @@ function releaseNodes({ map, layout }: Pick<Scene, 'map' | 'layout'>): Node[] {
 }
 
 export function appFlow(
-  { map, slots, layout }: Scene,
+  { map, slots, layout }: MapScene,
   wires: ReadonlyMap<string, StageEdge>,
   { groups, framed }: { readonly groups: readonly Group[]; readonly framed: readonly string[] },
 ): Flow {

@@ -18,7 +18,7 @@ import { routeLinks } from './route-links'
 /** About where the button of a folded namespace is in its heading. */
 const TOGGLE = { x: 110, width: 80 }
 
-export interface Scene {
+export interface MapScene {
   readonly map: DrawnMap
   /** The placement in which each workload fills its slot. */
   readonly slots: Placement
@@ -29,7 +29,7 @@ export interface Scene {
 }
 
 /** Returns the wires of a scene, each in the hue of the app that it leads to. */
-export function stageEdges({ map, layout, hues }: Scene): ReadonlyMap<string, StageEdge> {
+export function stageEdges({ map, layout, hues }: MapScene): ReadonlyMap<string, StageEdge> {
   const routes = groupBy(
     map.links.filter(({ edge }) => edge?.relation === 'routes'),
     ({ from }) => from,
@@ -64,7 +64,7 @@ export function stageEdges({ map, layout, hues }: Scene): ReadonlyMap<string, St
 }
 
 export function appGeometry(
-  scene: Scene,
+  scene: MapScene,
   edges: ReadonlyMap<string, StageEdge>,
   {
     rows,

@@ -4,7 +4,7 @@ import type { Relation } from '#engine/explain/references/reference'
 import type { Entrance } from '#engine/lab/entrances/entrances'
 import { groupBy } from '#engine/std/group-by'
 import { shortenEnd } from '#engine/std/shorten'
-import type { AppGraph, GraphEdge, GraphNode, Problem } from '../../kinds/graph/graph'
+import type { AppGraph, GraphEdge, GraphNode, GraphProblem } from '../../kinds/graph/graph'
 import { releaseKey } from '../../kinds/graph/releases'
 import { accessRoles } from './access-roles'
 import type { Group } from './groups'
@@ -23,13 +23,13 @@ export interface ObjectCard extends MapCard {
   /** How workloads use the object, such as `as files`. Empty if they don't. */
   readonly usage: string
   /** The first broken reference to the object. Undefined if there is none. */
-  readonly problem: Problem | undefined
+  readonly problem: GraphProblem | undefined
   /** The objects that this card shows in place of their own cards. Only a compact map has it. */
-  readonly folded?: { readonly services: readonly Mark[]; readonly marks: readonly Mark[] }
+  readonly folded?: { readonly services: readonly FoldedObject[]; readonly marks: readonly FoldedObject[] }
 }
 
 /** A folded object on one workload's card. */
-export interface Mark {
+export interface FoldedObject {
   readonly card: ObjectCard
   /** The relations that have no wire because of this mark. */
   readonly links: readonly AppLink[]

@@ -3,7 +3,7 @@ import type { RequestCount } from '#engine/lab/traffic/requests'
 import type { GraphEdge } from '../../kinds/graph/graph'
 
 /** A failure begins at a workload that is `down`, and spreads to those that are `suffering`. */
-export type Trouble = 'down' | 'suffering' | 'unresolved'
+export type MapTrouble = 'down' | 'suffering' | 'unresolved'
 
 export const TROUBLE_WORDS = {
   down: 'Down',

@@ -5,7 +5,7 @@ import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import type { FrameSize } from '../surface/surface-geometry'
-import type { Scene } from './app-geometry'
+import type { MapScene } from './app-geometry'
 import type { DrawnMap } from './app-map'
 import { roomFor, TITLE_FONT_SIZE } from './card-parts'
 import { needsCompact } from './compact/detail'
@@ -32,7 +32,7 @@ export function useScene(
   whole: DrawnMap,
   frameSize: FrameSize,
   named: readonly string[] | undefined,
-): Scene {
+): MapScene {
   const session = useSession()
   const { map, slots, scale, compact } = useMemo(
     () => arrange(whole, frameSize, named),

@@ -16,7 +16,7 @@ import { useValue } from '../../session/sources/hooks'
 import { requestCounts } from '../requests/flow-context'
 import type { ObjectCard } from './app-map'
 import { useLiveObject } from './card-parts'
-import { requiredCalls, sufferingIn, TROUBLE_WORDS, type Trouble, unresolvedIn } from './trouble'
+import { requiredCalls, sufferingIn, TROUBLE_WORDS, type MapTrouble, unresolvedIn } from './trouble'
 
 const NO_ROWS: readonly WorkloadRow[] = []
 
@@ -57,7 +57,7 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
         const entry = entryFor(diagnosis.get(), object)
         const facts = { entry, podCount: views.length, epochMs, nodeReady: nodeReady.get() }
         const { suffering, unresolved } = failedCalls.get()
-        const trouble: Trouble | false =
+        const trouble: MapTrouble | false =
           (isDown(entry) && 'down') ||
           (suffering.includes(id) && 'suffering') ||
           // Without an entry, the page hides causes.

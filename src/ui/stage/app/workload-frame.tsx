@@ -6,7 +6,7 @@ import { useWorkloadQueue } from '../../kinds/load/bottlenecks'
 import { WorkloadMark } from '../../marks/workload-mark'
 import { StageGroup } from '../stage-item'
 import { useCardAttributes } from './card-parts'
-import { TROUBLE_WORDS, type Trouble } from './trouble'
+import { TROUBLE_WORDS, type MapTrouble } from './trouble'
 
 const TROUBLES = {
   down: { Icon: CircleX, title: 'No pod of this workload can serve requests.' },
@@ -17,7 +17,7 @@ const TROUBLES = {
 interface Props {
   readonly node: GraphNode
   readonly label: string
-  readonly trouble: Trouble | undefined
+  readonly trouble: MapTrouble | undefined
   /** Whether the content has an item for a pod. A bare pod's item then stands for the card. */
   readonly hasPodItem: boolean
   /** Whether the trouble is named on the card's edge, because the card has no room for it. */
@@ -53,7 +53,7 @@ export function WorkloadFrame(frame: Props) {
   )
 }
 
-function TroubleBadge({ trouble }: { readonly trouble: Trouble }) {
+function TroubleBadge({ trouble }: { readonly trouble: MapTrouble }) {
   const { Icon, title } = TROUBLES[trouble]
   return (
     <span className="chip app-trouble" data-trouble={trouble} title={title}>

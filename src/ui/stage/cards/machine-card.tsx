@@ -13,7 +13,7 @@ import { StageGroup } from '../stage-item'
 import { YouTag } from './entrance-cards'
 import { MachineComponents } from './machine-components'
 import { MachineNotes, WorkerFoot } from './machine-notes'
-import type { Words } from './machine-words'
+import type { MachineWords } from './machine-words'
 import { machineState, machineStatus } from './machine-words'
 import { OrphanNodeCard } from './orphan-node-card'
 import { PowerButton } from './power-button'
@@ -135,7 +135,7 @@ function Content({ facts, isAmongWorkers, detail = 1 }: Props & { readonly facts
 }
 
 /** A state that doesn't fit beside the name begins the status line, unless it reports no trouble. */
-function withState(status: Words | undefined, state: Words | undefined): Words | undefined {
+function withState(status: MachineWords | undefined, state: MachineWords | undefined): MachineWords | undefined {
   if (!state || state.tone === 'green') return status
   const both = status?.texts.map((text) => `${state.texts.at(-1)} · ${text}`) ?? []
   return { ...state, ...status, texts: [...both, ...state.texts] }
@@ -143,7 +143,7 @@ function withState(status: Words | undefined, state: Words | undefined): Words |
 
 interface PhraseProps {
   readonly className: string
-  readonly words: Words | undefined
+  readonly words: MachineWords | undefined
   readonly text: string | undefined
 }
 

@@ -9,7 +9,7 @@ import { isHostedMaster } from '../../kinds/machine/state'
 import { latencyText } from '../../marks/latency-text'
 import type { MachineFacts } from '../../marks/machine-hooks'
 
-export interface Words {
+export interface MachineWords {
   /** Their forms, the longest first. */
   readonly texts: readonly string[]
   readonly tone: Tone
@@ -28,13 +28,13 @@ export interface MachineSignals {
   /** A fault that Kubernetes doesn't see, such as `slow disk`. */
   readonly hiddenFault: string | undefined
   /** Its part in a lost quorum, an election or a change of leader. Undefined while those are steady. */
-  readonly leadership: Words | undefined
+  readonly leadership: MachineWords | undefined
   /** Its side of a split. Undefined if its position shows that. */
   readonly side: string | undefined
   readonly isXrayOn: boolean
 }
 
-const words = (tone: Tone, ...texts: readonly string[]): Words => ({ tone, texts })
+const words = (tone: Tone, ...texts: readonly string[]): MachineWords => ({ tone, texts })
 
 /** Returns the state of the machine itself. Undefined if it runs and is connected. */
 export function physicalState({
@@ -42,7 +42,7 @@ export function physicalState({
   reach,
   slowMicros,
   isInSplit,
-}: MachineView): Words | undefined {
+}: MachineView): MachineWords | undefined {
   if (physical === 'off') return words('red', 'Off')
   if (physical === 'booting') return words('blue', 'Booting')
   if (physical === 'shutting-down') return words('amber', 'Shutting down', 'Stopping')
@@ -60,7 +60,7 @@ export function nodeState({
   ready,
   isJoining,
   barriers: [barrier],
-}: MachineView): Words | undefined {
+}: MachineView): MachineWords | undefined {
   if (ready === 'False' || ready === 'Unknown') return words(isJoining ? 'blue' : 'red', 'NotReady')
   return barrier && words('amber', barrier.type === 'cordoned' ? 'Cordoned' : 'Tainted')
 }
@@ -69,7 +69,7 @@ export function nodeState({
 export function machineState(
   { machine, view }: MachineFacts,
   signals: MachineSignals,
-): Words | undefined {
+): MachineWords | undefined {
   const { heartbeat, leadership, hiddenFault, isXrayOn } = signals
   const physical = physicalState(view)
   if (physical) return physical
@@ -88,7 +88,7 @@ export function machineState(
   return isWorker || view.physical === 'unknown' ? words('green', 'Ready') : undefined
 }
 
-export function machineStatus(facts: MachineFacts, signals: MachineSignals): Words | undefined {
+export function machineStatus(facts: MachineFacts, signals: MachineSignals): MachineWords | undefined {
   const { machine, view } = facts
   const { heartbeat, pressure, hiddenFault, leadership, side } = signals
   const isWorker = machine.role === 'worker' || machine.runsWorkloads
@@ -122,7 +122,7 @@ export function machineStatus(facts: MachineFacts, signals: MachineSignals): Wor
 function silenceStatus(
   { machine, view }: MachineFacts,
   signals: MachineSignals,
-): Words | undefined {
+): MachineWords | undefined {
   const { heartbeat, silence, isApiAnswering } = signals
   if (view.ready === 'missing') return undefined
   const isStopped = heartbeat === 'stopped' && (machine.role === 'worker' || machine.runsWorkloads)

@@ -29,7 +29,7 @@ import { useHeartbeat } from '../planes/heartbeats'
 import { NO_QUORUM, planeLabelsOf } from '../planes/plane-labels'
 import { useSideText } from '../split/use-split'
 import { useStageContext } from '../stage-context'
-import type { MachineSignals, Words } from './machine-words'
+import type { MachineSignals, MachineWords } from './machine-words'
 
 export function useMachineSignals(facts: MachineFacts): MachineSignals {
   const { machine, node, view } = facts
@@ -80,7 +80,7 @@ function useSilence(id: string | undefined): string | undefined {
 }
 
 /** Describes a master's or an etcd machine's part in an election. Undefined while nothing changes. */
-function useLeadership(machine: MachineState): Words | undefined {
+function useLeadership(machine: MachineState): MachineWords | undefined {
   const session = useSession()
   const { layout } = useStageContext()
   // A single master among the workers shows that it is off, or that its etcd is down.
@@ -89,7 +89,7 @@ function useLeadership(machine: MachineState): Words | undefined {
   return useDerived(() => {
     const [planes, spoilers] = [planeLabelsOf(session), spoilersStore(session.page)]
     const sources = [session.lab, planes, spoilers, viewsOf(session).components]
-    return derive<Words | undefined>(machine.role === 'worker' ? [] : sources, () => {
+    return derive<MachineWords | undefined>(machine.role === 'worker' ? [] : sources, () => {
       const lab = session.lab.get()
       if (!lab || lab.isInferred || machine.role === 'worker') return undefined
       const member = machine.power === 'on' && lab.etcd.find((one) => one.machine === machine.id)
@@ -119,7 +119,7 @@ function useLeadership(machine: MachineState): Words | undefined {
 
 function wordsOfMarks(
   marks: readonly (LeaderMark & { readonly isEtcd: boolean })[],
-): Words | undefined {
+): MachineWords | undefined {
   const markOf = (type: LeaderMark['type']) => marks.find((mark) => mark.type === type)
   const left = markOf('expiring')?.left
   if (left)

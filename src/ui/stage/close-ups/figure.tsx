@@ -1,6 +1,6 @@
 import './figure.css'
 import { Fragment, type ReactNode } from 'react'
-import type { FieldFigure, Meter, Result, Step } from '../../kinds/field-figure'
+import type { FieldFigure, FigureMeter, FigureResult, FigureStep } from '../../kinds/field-figure'
 import { ToneIcon } from '../../marks/tone-icon'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { useFitting } from './fitting'
@@ -82,7 +82,7 @@ export function Figure({ figure, children }: Props) {
   )
 }
 
-function StepBox({ step, hasNote }: { readonly step: Step; readonly hasNote: boolean }) {
+function StepBox({ step, hasNote }: { readonly step: FigureStep; readonly hasNote: boolean }) {
   const { label, text, results, note, tone, isAbsent } = step
   return (
     <Box tone={tone} look={isAbsent ? 'absent' : undefined}>
@@ -101,7 +101,7 @@ function StepBox({ step, hasNote }: { readonly step: Step; readonly hasNote: boo
 }
 
 /** A probe's results, oldest first. Each new one pops in. */
-export function Results({ results }: { readonly results: readonly Result[] }) {
+export function Results({ results }: { readonly results: readonly FigureResult[] }) {
   const label = results.map(({ isSuccess }) => (isSuccess ? 'passed' : 'failed')).join(', ')
   return (
     results.length > 0 && (
@@ -116,7 +116,7 @@ export function Results({ results }: { readonly results: readonly Result[] }) {
   )
 }
 
-function MeterRow({ meter }: { readonly meter: Meter }) {
+function MeterRow({ meter }: { readonly meter: FigureMeter }) {
   const { label, text, value, max, tone, isAmount } = meter
   const { tick = value > max ? max : undefined } = meter
   const end = Math.max(max, value, tick ?? 0)

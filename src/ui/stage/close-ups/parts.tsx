@@ -2,7 +2,7 @@
 import { ArrowRight, ChevronDown } from 'lucide-react'
 import { type ComponentProps, createContext, type ReactNode, use, useLayoutEffect } from 'react'
 import { createPortal } from 'react-dom'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { shortenMiddle } from '#engine/std/shorten'
 import type { Tone } from '../../kinds/kind'
@@ -53,9 +53,9 @@ export function Heading({ title, hue, isOff, isScript, cards = [], children }: H
  * covers all items, and likewise for containers and mounts.
  */
 export function litBy<Part extends string>(
-  mark: Mark<Part> | undefined,
+  mark: PicturePart<Part> | undefined,
   parts: NoInfer<Part | readonly Part[]>,
-  { container, item, mountPath }: Omit<Mark, 'part'> = {},
+  { container, item, mountPath }: Omit<PicturePart, 'part'> = {},
 ): { readonly 'data-lit'?: true } {
   const agrees = (marked?: string, own?: string) => !marked || own === undefined || marked === own
   const isLit =

@@ -1,6 +1,6 @@
 // Opens the close-ups of the scheduler and of a Service with each of their marks.
 import { expect, it } from 'vitest'
-import type { CloseUpParts, Mark } from '#engine/lab/lessons/mark'
+import type { CloseUpParts, PicturePart } from '#engine/lab/lessons/mark'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
@@ -55,7 +55,7 @@ spec: {clusterIP: None, selector: {app: none}}
 
 type Case<Kind extends CloseUp['kind']> = readonly [
   object: string,
-  mark: Mark<CloseUpParts[Kind]>,
+  mark: PicturePart<CloseUpParts[Kind]>,
   lit: string,
   shown: string,
 ]

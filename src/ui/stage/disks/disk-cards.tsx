@@ -3,7 +3,7 @@ import { HardDrive, Network } from 'lucide-react'
 import { memo } from 'react'
 import { countdownText } from '#engine/lab/explanations/caption'
 import { objectMatcher } from '../../kinds/cluster/matcher'
-import type { Disk } from '../../kinds/storage/disks'
+import type { DiskItem } from '../../kinds/storage/disks'
 import { diskMismatch } from '../../kinds/storage/mismatch'
 import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { subjectOfPath } from '../../session/objects/object-path'
@@ -46,7 +46,7 @@ export function DiskCards({ mounted }: { readonly mounted: MountedParts }) {
   })
 }
 
-function labelOf({ object, name, size, brief, node }: Disk): string {
+function labelOf({ object, name, size, brief, node }: DiskItem): string {
   const kind = object.kind === 'PersistentVolume' ? 'Volume' : 'Claim'
   const place = node && !brief.includes(node) ? `, on ${node}` : ''
   return `${kind} ${name}, ${size}, ${brief}${place}`
@@ -58,7 +58,7 @@ function shorten(brief: string): string {
 }
 
 /** Returns the parts of a disk's card that depend on the machines and the time. */
-function useLabFacts(disk: Disk) {
+function useLabFacts(disk: DiskItem) {
   const page = usePage()
   const { lab } = useSession()
   return useDerived(
@@ -75,7 +75,7 @@ function useLabFacts(disk: Disk) {
 }
 
 interface Props {
-  readonly disk: Disk
+  readonly disk: DiskItem
   readonly isBelowWorker: boolean
 }
 

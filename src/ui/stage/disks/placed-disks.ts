@@ -1,4 +1,4 @@
-import type { Disk } from '../../kinds/storage/disks'
+import type { DiskItem } from '../../kinds/storage/disks'
 import { useValue } from '../../session/sources/hooks'
 import { type PlacedDisks, placeDisks } from '../layout/disk-row'
 import type { StageLayout } from '../layout/stage-layout'
@@ -6,7 +6,7 @@ import { placeRowDisks } from '../rows/row-cells'
 import { type StageContextValue, useStageContext } from '../stage-context'
 
 /** The latest placement for each layout. The overview repaints its disks when the identity changes. */
-const placements = new WeakMap<StageLayout, { disks: readonly Disk[]; placed: PlacedDisks }>()
+const placements = new WeakMap<StageLayout, { disks: readonly DiskItem[]; placed: PlacedDisks }>()
 
 export function placedDisksOf({ views, layout }: StageContextValue): PlacedDisks {
   const disks = views.disks.get()

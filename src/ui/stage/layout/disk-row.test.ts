@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Rect } from '../../base/rect'
-import type { Disk } from '../../kinds/storage/disks'
+import type { DiskItem } from '../../kinds/storage/disks'
 import { placeDisks } from './disk-row'
 import { layOutTiles } from './tiles-layout'
 
@@ -11,7 +11,7 @@ function place(workerCount: number, diskCount: number, width: number, height = 5
     path: `/claims/${index}`,
     node: index % 2 === 0 ? workers[index % workerCount] : undefined,
     tone: index === diskCount - 1 ? 'amber' : 'green',
-  })) as Disk[]
+  })) as DiskItem[]
   const layout = layOutTiles({
     width,
     height,

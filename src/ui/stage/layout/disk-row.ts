@@ -1,6 +1,6 @@
 // Lays out the disks: below the worker that has them, or else at the right end of the Service row.
 import type { Rect } from '../../base/rect'
-import type { Disk } from '../../kinds/storage/disks'
+import type { DiskItem } from '../../kinds/storage/disks'
 import { CARD_PADDING, DISK_HEIGHT, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
@@ -8,7 +8,7 @@ import type { StageLayout } from './stage-layout'
 export interface PlacedDisk {
   readonly rect: Rect
   /** The disks that the card stands for. A button's are sorted with the problems first. */
-  readonly disks: readonly Disk[]
+  readonly disks: readonly DiskItem[]
   /** The ID of the button. Undefined for the card of a single disk. */
   readonly button?: string
   /** The worker above the card. Undefined in the Service row. */
@@ -27,17 +27,17 @@ const GAP = 6
 const TONES_BY_SEVERITY = ['red', 'amber', 'blue', 'green', 'grey']
 
 /** Returns the worker below which a disk is drawn. Undefined if it is drawn in the Service row. */
-export function workerOf({ node }: Disk, workers: ReadonlySet<string>): string | undefined {
+export function workerOf({ node }: DiskItem, workers: ReadonlySet<string>): string | undefined {
   return node !== undefined && workers.has(node) ? node : undefined
 }
 
 export function placeDisks(
-  disks: readonly Disk[],
+  disks: readonly DiskItem[],
   layout: StageLayout,
   workers: ReadonlySet<string>,
 ): PlacedDisks {
   const placed = new Map<string, PlacedDisk>()
-  const groups = new Map<string | undefined, Disk[]>()
+  const groups = new Map<string | undefined, DiskItem[]>()
   for (const disk of disks) {
     const worker = workerOf(disk, workers)
     const group = groups.get(worker)
@@ -68,13 +68,13 @@ function areaBelow(worker: string, { machines, hasDisks, density }: StageLayout)
 }
 
 /** Places disks side by side. If they don't all fit, those with problems keep their cards. */
-function placeInArea(disks: readonly Disk[], area: Rect, worker?: string): readonly PlacedDisk[] {
+function placeInArea(disks: readonly DiskItem[], area: Rect, worker?: string): readonly PlacedDisk[] {
   const m = worker ? 1 : area.height / DISK_HEIGHT
   const widthMin = worker ? WIDTH_MIN : UNATTACHED_WIDTH_MIN
   const countIn = (width: number) => Math.max(1, Math.floor((width / m + GAP) / (widthMin + GAP)))
   const isFull = disks.length > countIn(area.width)
   const room = area.width - (isFull ? (BUTTON_WIDTH + GAP) * m : 0)
-  const severity = ({ tone, forcedDetachAt }: Disk) =>
+  const severity = ({ tone, forcedDetachAt }: DiskItem) =>
     forcedDetachAt ? -1 : TONES_BY_SEVERITY.indexOf(tone)
   const sorted = isFull ? disks.toSorted((a, b) => severity(a) - severity(b)) : disks
   const shown = sorted.slice(0, countIn(room))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { overlaps, type Point, type Rect } from '../../base/rect'
-import type { Disk } from '../../kinds/storage/disks'
+import type { DiskItem } from '../../kinds/storage/disks'
 import { cellRect, densestLines, gridCapacity, workerBody } from './cell-grid'
 import { placeDisks } from './disk-row'
 import type { StageInput } from './stage-layout'
@@ -76,7 +76,7 @@ it.each<[string, Partial<StageInput>]>([
     ...cells,
     ...nodes.map((rect) => ({ rect, machine: rect })),
   ]
-  const placedDisks = placeDisks(disks as Disk[], layout, new Set(input.workers)).values()
+  const placedDisks = placeDisks(disks as DiskItem[], layout, new Set(input.workers)).values()
   const cards = [...ends, ...placedDisks, { rect: layout.waiting }].map(({ rect }) => rect)
   for (const { x, y, width, height } of input.hasWorkerNotes ? nodes.slice(3) : [])
     cards.push({ x: x + 24, y: y + height - 16, width: width - 48, height: 14 })

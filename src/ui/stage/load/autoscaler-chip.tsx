@@ -8,7 +8,7 @@ import { useObject } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { StageItem } from '../stage-item'
 
-export interface Props {
+export interface AutoscalerChipProps {
   readonly subject: Subject
   readonly autoscalerKey: string
   /** The room for its words, in pixels. */
@@ -19,12 +19,12 @@ export interface Props {
 const WORDS_WIDTH_MIN = 80
 
 /** An autoscaler on its workload's card: its bounds, and its load or its next step. */
-export default function AutoscalerChip({ autoscalerKey, ...rest }: Props) {
+export default function AutoscalerChip({ autoscalerKey, ...rest }: AutoscalerChipProps) {
   const autoscaler = useObject(useSession().cluster.horizontalPodAutoscalers, autoscalerKey)
   return autoscaler && <Content {...rest} autoscaler={autoscaler} />
 }
 
-interface ContentProps extends Omit<Props, 'autoscalerKey'> {
+interface ContentProps extends Omit<AutoscalerChipProps, 'autoscalerKey'> {
   readonly autoscaler: HorizontalPodAutoscaler
 }
 

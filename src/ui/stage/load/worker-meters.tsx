@@ -7,7 +7,7 @@ import { type Capacity, capacityOf } from '../../kinds/machine/capacity'
 import { wasOomKilled } from '../../kinds/pod/containers'
 import type { MachineFacts } from '../../marks/machine-hooks'
 import { useNodeMetrics } from '../../session/objects/metrics'
-import type { Usage } from '../../session/objects/metrics-query'
+import type { PodMetricsUsage } from '../../session/objects/metrics-query'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
@@ -43,8 +43,8 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
     [podsByNode, id],
   )
   const fuller = hasOomKill || memoryShare > cpuShare ? 'memory' : 'cpu'
-  const percentOf = (amounts: Usage) => Math.round((100 * amounts[fuller]) / (total[fuller] || 1))
-  const meter = (kind: 'requested' | 'used', amounts: Usage) => (
+  const percentOf = (amounts: PodMetricsUsage) => Math.round((100 * amounts[fuller]) / (total[fuller] || 1))
+  const meter = (kind: 'requested' | 'used', amounts: PodMetricsUsage) => (
     <span
       className="tabular-nums"
       title={`${usageText(fuller, amounts[fuller])} of ${usageText(fuller, total[fuller])} ${fuller} ${kind}`}

@@ -14,7 +14,7 @@ import type { StageLayout } from '../layout/stage-layout'
 import { planeLabelsOf } from '../planes/plane-labels'
 import { useCells, useStageContext } from '../stage-context'
 import { subjectId } from '../surface/surface-geometry'
-import type { Chain } from '../workloads/workload-chains'
+import type { WorkloadChain } from '../workloads/workload-chains'
 import { machineSummaries } from './machine-summaries'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
@@ -84,7 +84,7 @@ export function useOverviewScene(): OverviewScene {
 
 /** A ReplicaSet has no name of its own on the stage, so it gets kubectl's short name for its kind. */
 function progressOf(
-  chains: readonly Chain[],
+  chains: readonly WorkloadChain[],
   { chips }: StageLayout,
   hues: HueMap,
 ): OverviewScene['progress'] {

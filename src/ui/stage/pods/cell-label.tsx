@@ -5,7 +5,7 @@ import { firstFitting, fitText, pixelWidth, shorten } from '../../base/text-widt
 import type { CubeLook } from '../../marks/pod-cube'
 import { Cube } from '../../marks/pod-cube'
 import type { CellSize } from '../layout/cell-grid'
-import type { Status } from './pod-status'
+import type { PodStatusText } from './pod-status'
 
 interface Props {
   readonly size: CellSize
@@ -17,7 +17,7 @@ interface Props {
   readonly name: string
   /** Set if `name` is only the random end of a pod's name. Its start is in the text, but not drawn. */
   readonly nameStart?: string | undefined
-  readonly status: Status
+  readonly status: PodStatusText
 }
 
 /** These must match pod-cell.css. */
@@ -67,7 +67,7 @@ export function CellLabel({ size, width, height, cubes, name, nameStart, status 
 /** In one line, the name yields its start to a status. Trouble takes its room, and then the cube's. */
 function shareLine(
   name: string,
-  { texts, tone, isImplied }: Status,
+  { texts, tone, isImplied }: PodStatusText,
   room: number,
   cubeRoom: number,
 ) {

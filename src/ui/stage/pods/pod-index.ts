@@ -20,7 +20,7 @@ import { offMachinesOf, offView } from '../../kinds/pod/off'
 import type { PodView, VolumeWaitView } from '../../kinds/pod/state'
 import { type HueMap, huesOf, podHue, workloadKeyOf } from '../../kinds/workloads/hues'
 import type { Session } from '../../session/owners/session'
-import type { Derived, Source } from '../../session/sources/derive'
+import type { Derived, DataSource } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import type { FilterValues } from '../../session/view/filter-state'
 import { filterStore } from '../../session/view/filter-state'
@@ -90,7 +90,7 @@ export interface PodIndex {
 }
 
 /** A subscribable source of the pod index. `get` processes only the changes since its last call. */
-export interface PodIndexSource extends Source {
+export interface PodIndexSource extends DataSource {
   get(): PodIndex
 }
 

@@ -8,7 +8,7 @@ import { isOwnerless } from '../../kinds/workloads/hues'
 import { MARK_LOOKS, STATE_LOOKS } from '../../marks/looks'
 import type { ShownPod } from './pod-index'
 
-export interface Status {
+export interface PodStatusText {
   /** Its forms, the longest first. */
   readonly texts: readonly string[]
   /** Undefined unless the status reports trouble. */
@@ -45,9 +45,9 @@ const WORDS: { readonly [word: string]: readonly string[] } = {
   ContainerCreating: ['ContainerCreating', 'Creating'],
 }
 
-const amber = (...texts: readonly string[]): Status => ({ texts, tone: 'amber' })
+const amber = (...texts: readonly string[]): PodStatusText => ({ texts, tone: 'amber' })
 
-export function statusOf(entry: ShownPod, load: PodLoad = {}): Status {
+export function statusOf(entry: ShownPod, load: PodLoad = {}): PodStatusText {
   const { pod, view, revision } = entry
   const { state, restarts, warning } = view
   const words = WORDS[view.word] ?? [view.word]
@@ -82,7 +82,7 @@ export function statusOf(entry: ShownPod, load: PodLoad = {}): Status {
 }
 
 /** The status of a pod whose machine is off or silent. */
-function lostStatus({ pod, view, mark }: ShownPod, { evictedIn, hidesCause }: PodLoad): Status {
+function lostStatus({ pod, view, mark }: ShownPod, { evictedIn, hidesCause }: PodLoad): PodStatusText {
   if (hidesCause) return { texts: [view.word] }
   if (mark === 'replaced') return { texts: ['lost, replaced', 'replaced'] }
   if (evictedIn) return amber(`evicted in ${evictedIn}`, evictedIn)

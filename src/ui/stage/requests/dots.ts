@@ -9,7 +9,7 @@ const INTERVAL_MS = 430
 const DELAY_MS = 500
 const DOTS_MAX = 60
 
-export interface Dot {
+export interface RequestDot {
   readonly leg: RequestResult
   /** Negative while it waits for its start. */
   ageMs: number
@@ -27,14 +27,14 @@ const destinationOf = ({ route }: RequestResult) => route.service ?? route.pod
 
 export class Dots {
   #tallies: ReadonlyMap<string, Tally>
-  #dots: Dot[] = []
+  #dots: RequestDot[] = []
 
   /** The requests in `counts` have already happened, and get no dots. */
   constructor(counts: readonly RequestCount[]) {
     this.#tallies = new Map(counts.map((count) => [keyOf(count), { count, skipped: 0 }]))
   }
 
-  get all(): readonly Dot[] {
+  get all(): readonly RequestDot[] {
     return this.#dots
   }
 
@@ -68,7 +68,7 @@ export class Dots {
         const leg = tally.count
         const ageMs = (ageOf(leg) ?? Number.POSITIVE_INFINITY) - delayMs
         if (ageMs >= TRAVEL_MS || (tally.skipped === 0 && growth === 1)) continue
-        const isNear = (dot: Dot) =>
+        const isNear = (dot: RequestDot) =>
           destinationOf(dot.leg) === destinationOf(leg) && Math.abs(dot.ageMs - ageMs) < INTERVAL_MS
         if (!isSingle && this.#dots.some(isNear)) continue
         this.#dots.push({ leg, ageMs })

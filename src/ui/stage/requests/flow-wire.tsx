@@ -3,7 +3,7 @@ import { type SVGProps, useMemo } from 'react'
 import { roundedPath } from '../layout/polyline'
 import type { StageEdge } from '../surface/surface-geometry'
 import { useFlows } from './flow-context'
-import { type Flow, failsLater, isBroken, perSecondText } from './flows'
+import { type EdgeFlow, failsLater, isBroken, perSecondText } from './flows'
 
 interface Props extends SVGProps<SVGGElement> {
   readonly edge: StageEdge
@@ -51,7 +51,7 @@ const WIDTH_MAX = 3
 const CROWDED_WIDTH_SHARE = 0.75
 
 /** The width grows in steps of half a pixel, so that a fluctuating rate rarely repaints the wire. */
-function strokeWidthOf(flow: Flow | undefined): number {
+function strokeWidthOf(flow: EdgeFlow | undefined): number {
   if (!flow) return IDLE_WIDTH
   return Math.min(WIDTH_MAX, 2 + Math.floor(Math.log10(1 + flow.perSecond)) / 2)
 }

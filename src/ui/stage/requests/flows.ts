@@ -26,7 +26,7 @@ export interface LegPath {
 }
 
 /** The recent requests on one edge. */
-export interface Flow {
+export interface EdgeFlow {
   readonly perSecond: number
   /** The rate of those that failed, on this edge or later. */
   readonly failedPerSecond: number
@@ -39,7 +39,7 @@ export interface Flow {
 }
 
 /** The flows by edge id. An idle edge has no entry. */
-export type Flows = { readonly [edge: string]: Flow }
+export type Flows = { readonly [edge: string]: EdgeFlow }
 
 const FAILURE_WORDS: { readonly [outcome in RequestOutcome]: string | undefined } = {
   ok: undefined,
@@ -83,14 +83,14 @@ export const failurePlace = (
   { crowded }: StageEdge,
 ): RequestFailure['at'] => (crowded && outcome === 'no name' ? 'start' : at)
 
-const NO_FLOW: Flow = { perSecond: 0, failedPerSecond: 0, failedHerePerSecond: 0 }
+const NO_FLOW: EdgeFlow = { perSecond: 0, failedPerSecond: 0, failedHerePerSecond: 0 }
 
 export function sumFlows(
   counts: readonly RequestCount[],
   pathOf: (leg: RequestResult) => LegPath,
   slowStreams: readonly (string | undefined)[] = [],
 ): Flows {
-  const flows: { [edge: string]: Flow } = {}
+  const flows: { [edge: string]: EdgeFlow } = {}
   const active = counts.filter(({ perSecond }) => perSecond > 0)
   for (const count of active.sort((a, b) => b.perSecond - a.perSecond)) {
     const { edges, failure } = pathOf(count)
@@ -115,11 +115,11 @@ export function sumFlows(
 const BROKEN_SHARE = 0.8
 
 /** Whether nearly all of an edge's requests fail on it. Otherwise its wire keeps its hue. */
-export const isBroken = (flow: Flow): boolean =>
+export const isBroken = (flow: EdgeFlow): boolean =>
   flow.perSecond > 0 && flow.failedHerePerSecond >= BROKEN_SHARE * flow.perSecond
 
 /** Whether nearly all of an edge's requests fail, but mostly on a later edge. */
-export const failsLater = (flow: Flow): boolean =>
+export const failsLater = (flow: EdgeFlow): boolean =>
   flow.perSecond > 0 && !isBroken(flow) && flow.failedPerSecond >= BROKEN_SHARE * flow.perSecond
 
 /** The outcomes of the legs that a pod's server received. */

@@ -9,7 +9,7 @@ import { namesHeading } from '../focus/stage-focus'
 import NamespaceFrame from '../namespaces/namespace-heading'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
-import { barePodsIn, type Row } from './row'
+import { barePodsIn, type StageRow } from './row'
 import { foldButtonId } from './row-chips'
 import { setFrameOpen, useBrokenRows } from './row-scroll'
 
@@ -48,7 +48,7 @@ export default function FrameCards() {
   )
 }
 
-function isRowInFocus({ id, namespace, cards }: Row, focus: Focus): boolean {
+function isRowInFocus({ id, namespace, cards }: StageRow, focus: Focus): boolean {
   const ids = Object.keys(focus.objects)
   return (
     namesHeading(focus, namespace) ||
@@ -64,7 +64,7 @@ function objectIdOfCard(key: string): string {
   return `${resource === 'ingresses' ? 'Ingress' : 'Gateway'} ${namespace}/${name}`
 }
 
-function FoldButton({ row: { namespace, folded } }: { readonly row: Row }) {
+function FoldButton({ row: { namespace, folded } }: { readonly row: StageRow }) {
   const page = usePage()
   const broken = useBrokenRows(folded ?? [])
   const Icon = folded ? ChevronRight : ChevronDown

@@ -2,7 +2,7 @@
 
 import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../base/rect'
-import type { Disk } from '../../kinds/storage/disks'
+import type { DiskItem } from '../../kinds/storage/disks'
 import type { CellSize } from '../layout/cell-grid'
 import { cellSizeOf } from '../layout/cell-grid'
 import type { PlacedDisks } from '../layout/disk-row'
@@ -106,7 +106,7 @@ function fill(
 
 /** Places each disk left of a pod that uses it, on the worker that has it. Other disks get no card. */
 export function placeRowDisks(
-  disks: readonly Disk[],
+  disks: readonly DiskItem[],
   layout: StageLayout,
   podIndex: PodIndex,
 ): PlacedDisks {

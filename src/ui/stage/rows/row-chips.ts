@@ -4,7 +4,7 @@ import { subjectOfPath } from '../../session/objects/object-path'
 import { HEADING_HEIGHT } from '../namespaces/heading-items'
 import type { StageContextValue } from '../stage-context'
 import { chainRects } from '../workloads/card-form'
-import { type Chain, type Chip, labelOf } from '../workloads/workload-chains'
+import { type WorkloadChain, type Chip, labelOf } from '../workloads/workload-chains'
 
 /** The ids of the buttons that scroll the rows. */
 export const [ROWS_ABOVE, ROWS_BELOW] = ['rows-above', 'rows-below']
@@ -18,7 +18,7 @@ export function headingOf({ kind, key, name }: Chip): string | undefined {
 }
 
 /** Returns the chain of each object, by the id that its row would have. */
-export function chainsByRow(chains: readonly Chain[]): ReadonlyMap<string, Chain> {
+export function chainsByRow(chains: readonly WorkloadChain[]): ReadonlyMap<string, WorkloadChain> {
   const all = chains.flatMap((chain) => [
     chain,
     ...chain.owned.map((root) => ({ root, owned: [] })),

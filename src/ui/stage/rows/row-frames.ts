@@ -1,7 +1,7 @@
 // Sorts rows into the frames of their namespaces, and folds the frames if there are many.
 
 import { groupBy } from '#engine/std/group-by'
-import { isProxyNamespace, type Row } from './row'
+import { isProxyNamespace, type StageRow } from './row'
 
 /** Up to this many frames are never folded, and an empty one has room for its first row. */
 const FEW_FRAMES_MAX = 3
@@ -16,8 +16,8 @@ export interface Framing {
 }
 
 /** The rows without a frame come first. Rows of several namespaces always get frames. */
-export function frameRows(rows: readonly Row[], { namespaces, isOpen }: Framing): readonly Row[] {
-  const hasNoFrame = ({ namespace }: Row) =>
+export function frameRows(rows: readonly StageRow[], { namespaces, isOpen }: Framing): readonly StageRow[] {
+  const hasNoFrame = ({ namespace }: StageRow) =>
     !namespace || (isProxyNamespace(namespace) && !namespaces.includes(namespace))
   const byNamespace = groupBy(
     rows.filter((row) => !hasNoFrame(row)),
@@ -28,7 +28,7 @@ export function frameRows(rows: readonly Row[], { namespaces, isOpen }: Framing)
   const areFew = names.length <= FEW_FRAMES_MAX
   const isFoldable = !areFew && rows.length + names.length > UNFOLDED_LINES_MAX
   const firstFilled = names.find((name) => byNamespace.has(name))
-  const framed = names.flatMap((namespace): readonly Row[] => {
+  const framed = names.flatMap((namespace): readonly StageRow[] => {
     const own = byNamespace.get(namespace) ?? []
     const frame = { isFramed: true, isFoldable: isFoldable && own.length > 0 }
     const blank = {

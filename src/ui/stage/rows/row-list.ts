@@ -14,7 +14,7 @@ import { type Derived, derive } from '../../session/sources/derive'
 import { incomingOf } from '../../session/work/editor-link'
 import { type Pair, successorsIn, traverse } from '../app/layout/order'
 import type { StageViews } from '../stage-model'
-import { barePodsIn, isProxyNamespace, LASTING_KINDS, type Row, rowIdOf } from './row'
+import { barePodsIn, isProxyNamespace, LASTING_KINDS, type StageRow, rowIdOf } from './row'
 import { chainsByRow } from './row-chips'
 import { frameRows } from './row-frames'
 import { rowScrollStore } from './row-view'
@@ -57,7 +57,7 @@ function sortIds({ workloads, services, links, selections }: AppOutline): readon
   return [...new Set(ids.flatMap((id) => [id, ...selected(id)]))]
 }
 
-export function listRows(app: AppOutline): readonly Row[] {
+export function listRows(app: AppOutline): readonly StageRow[] {
   const { workloads, transient, services, selections, entries } = app
   const selectors = successorsIn(selections.map(([from, to]) => [to, from]))
   const selecting = new Set(workloads.flatMap(selectors))
@@ -69,7 +69,7 @@ export function listRows(app: AppOutline): readonly Row[] {
     .sort((a, b) => rank(a) - rank(b))
   const grouped = groupBy(sorted, (id) => `${rank(id)} ${nameOf(id).namespace}`)
   const unplaced = new Set(services.map(({ key }) => key))
-  const rows = [...grouped.values()].flat().map((id): Row => {
+  const rows = [...grouped.values()].flat().map((id): StageRow => {
     const isLone = lone.includes(id)
     const keys = (isLone ? [id] : selectors(id)).map((one) => one.slice(serviceId('').length))
     return {
@@ -85,7 +85,7 @@ export function listRows(app: AppOutline): readonly Row[] {
   })
   const namespaceOf = (key: string) => (app.hasFrames && PATH_NAMESPACE.exec(key)?.[1]) || ''
   const entryRows = [...groupBy(entries, namespaceOf)].map(
-    ([namespace, cards]): Row => ({ id: cards[0]!, kind: '', namespace, name: '', cards }),
+    ([namespace, cards]): StageRow => ({ id: cards[0]!, kind: '', namespace, name: '', cards }),
   )
   // Without frames, an Ingress or Gateway stands beside the pods of its proxy.
   const [[first, ...rest], [unframed, ...framed]] = [rows, entryRows]
@@ -98,7 +98,7 @@ const rowIdOfNode = ({ kind, namespace, name }: GraphNode) =>
   kind === 'Pod' ? barePodsIn(namespace) : `${kind} ${namespace}/${name}`
 
 /** Derives the rows of the live objects, and of those that the editor is applying. */
-export function rowsSource(session: Session, views: StageViews): Derived<readonly Row[]> {
+export function rowsSource(session: Session, views: StageViews): Derived<readonly StageRow[]> {
   const { cluster } = session
   const [{ declared }, incoming] = [graphOf(session), incomingOf(session)]
   const hosts = derive([views.podIndex, cluster.jobs], () => {
@@ -111,7 +111,7 @@ export function rowsSource(session: Session, views: StageViews): Derived<readonl
   })
   // A deleted workload's links stay, so that the rows of its callees keep their places.
   const links = new Map<string, Pair>()
-  const listed = derive<readonly Row[]>(
+  const listed = derive<readonly StageRow[]>(
     [declared, incoming, hosts, replicas, views.model, views.frames],
     (before = []) => {
       const [graph, model] = [declared.get(), views.model.get()]

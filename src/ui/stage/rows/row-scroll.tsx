@@ -14,7 +14,7 @@ import { type Subject, sameSubject } from '../../session/subject'
 import { Card } from '../cards/card'
 import { type StageContextValue, useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
-import type { Row } from './row'
+import type { StageRow } from './row'
 import { chainsByRow, headingOf, ROWS_ABOVE, ROWS_BELOW } from './row-chips'
 import { rowScrollStore } from './row-view'
 
@@ -27,7 +27,7 @@ export const setFrameOpen = ({ run }: Page, namespace: string, isOpen: boolean) 
   rowScrollStore(run).setState((state) => ({ isOpen: { ...state.isOpen, [namespace]: isOpen } }))
 
 /** Scrolls to a row, and opens the frame if the row stands for a folded one. */
-function reveal(page: Page, all: readonly Row[], row: Row): void {
+function reveal(page: Page, all: readonly StageRow[], row: StageRow): void {
   if (row.folded?.[0]) setFrameOpen(page, row.namespace, true)
   scrollTo(page, all.indexOf(row))
 }
@@ -41,7 +41,7 @@ export function scrollToSubject(
   const { rows } = layout
   const chains = chainsByRow(views.chains.get())
   const pod = subject.kind === 'pod' ? views.podIndex.get().pod(subject.key)?.pod : undefined
-  const holdsSubject = ({ id, cards, folded, namespace, isFramed }: Row): boolean => {
+  const holdsSubject = ({ id, cards, folded, namespace, isFramed }: StageRow): boolean => {
     if (folded?.some(holdsSubject)) return true
     if (pod) return id === rows?.rowOf(pod)
     const chip = views.chains.get().find(({ root }) => sameSubject(root.subject, subject))?.root
@@ -80,12 +80,12 @@ export function RowScroll() {
   )
 }
 
-const objectIdsOf = (row: Row): readonly string[] =>
+const objectIdsOf = (row: StageRow): readonly string[] =>
   row.folded?.flatMap(objectIdsOf) ??
   [row, ...row.cards.map((key) => ({ kind: 'Service', ...splitKey(key) }))].map(objectId)
 
 /** Returns the rows that have an alarm. */
-export function useBrokenRows(rows: readonly Row[]): readonly Row[] {
+export function useBrokenRows(rows: readonly StageRow[]): readonly StageRow[] {
   const diagnosis = useValue(diagnosisOf(useSession()))
   return rows.filter((row) =>
     objectIdsOf(row)
@@ -117,7 +117,7 @@ function useScrollToAction(): void {
 interface EdgeProps {
   readonly id: string
   /** The rows beyond this edge, the nearest first. */
-  readonly hidden: readonly Row[]
+  readonly hidden: readonly StageRow[]
   /** The first row of the next page. */
   readonly next: number
 }

@@ -10,7 +10,7 @@ import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
 import { CARD_HEIGHTS } from '../layout/workload-cards'
 
 /** A row's structure, which no status changes. */
-export interface Row {
+export interface StageRow {
   /** Such as `Deployment default/web`. The row of a card without a workload has that card's key. */
   readonly id: string
   /** Empty if the row has no workload. */
@@ -31,16 +31,16 @@ export interface Row {
   /** True if its frame has a button that folds and opens it. */
   readonly isFoldable?: boolean
   /** The rows of a folded frame, for which this one stands. Undefined unless it is only a heading. */
-  readonly folded?: readonly Row[]
+  readonly folded?: readonly StageRow[]
 }
 
-export interface PlacedRow extends Row {
+export interface PlacedRow extends StageRow {
   /** The workload's card. Its pods are level with it. */
   readonly label: Rect
 }
 
 export interface PlacedRows {
-  readonly all: readonly Row[]
+  readonly all: readonly StageRow[]
   /** The rows that are in view, by id. */
   readonly shown: ReadonlyMap<string, PlacedRow>
   /** The frames around the rows in view, by namespace. Each has its heading at the top. */
@@ -90,7 +90,7 @@ const CARD_SPACING = 20
 const PENDING_WIDTH_MIN = 24
 
 /** Returns the width of a card that holds only the workload's name. */
-export const nameEnd = ({ name }: Row): number =>
+export const nameEnd = ({ name }: StageRow): number =>
   CARD_SPACING + Math.ceil((estimateWidth(name) * 13) / DEFAULT_TEXT_SIZE)
 /** Pending pods run on no machine, so they take a part of the room of their workload's card. */
 export function shareLabel(row: PlacedRow): Record<'label' | 'pending', Rect> {

@@ -17,10 +17,10 @@ import {
 import type { StageInput, StageLayout } from '../layout/stage-layout'
 import { componentRowCount } from '../layout/stage-plan'
 import { HEADING_HEIGHT } from '../namespaces/heading-items'
-import { isProxyNamespace, nameEnd, type PlacedRow, type PlacedRows, type Row } from './row'
+import { isProxyNamespace, nameEnd, type PlacedRow, type PlacedRows, type StageRow } from './row'
 
 export interface RowsContent extends Pick<PlacedRows, 'rowOf'> {
-  readonly rows: readonly Row[]
+  readonly rows: readonly StageRow[]
   /** The index of the first row in view. It may be too high. */
   readonly first: number
 }
@@ -115,7 +115,7 @@ export function layOutRows(given: RowsInput, scaleMax: number): StageLayout | un
 type Plan = ReturnType<typeof planOf>
 
 /** Shares the width among the columns. Those beside the workers are slim if pods would lose their names. */
-function widthsOf(rows: readonly Row[], width: number, workerCount: number) {
+function widthsOf(rows: readonly StageRow[], width: number, workerCount: number) {
   // A proxy isn't the user's workload, so its long name may be cut.
   const named = rows.filter(({ kind, namespace }) => kind && !isProxyNamespace(namespace))
   const name = Math.max(
@@ -158,26 +158,26 @@ function planOf(input: RowsInput, fit: Fit) {
   const componentRows = fit.hasFoot ? componentRowCount(input, widths.workerWidth) : 1
   const top = workersTop + head + componentRows * componentRow + 2
   const room = height - padding - top - (fit.hasFoot ? FOOT_LINE : 0)
-  const linesOf = ({ cards, folded }: Row) =>
+  const linesOf = ({ cards, folded }: StageRow) =>
     folded ? 0 : Math.max(1, Math.ceil(cards.length / fit.cardsPerLine))
   const lines = lasting.reduce((sum, row) => sum + linesOf(row), 0)
   const free = room - framesIn(lasting) * (HEADING_HEIGHT + FRAME_GAP)
   // A spare line lets a Job or a bare pod appear without moving a row.
   const pitch = clamp(Math.floor(free / (lines + 1)), { min: fit.pitchMin, max: PITCH_MAX })
-  const heightOf = (row: Row) =>
+  const heightOf = (row: StageRow) =>
     Math.min(room - (row.isFramed ? HEADING_HEIGHT + FRAME_GAP : 0), linesOf(row) * pitch)
   const heights = { height, workersTop, top, room, pitch, heightOf, componentRows }
   return { ...fit, ...widths, ...heights, control, fitsAll: lines * pitch <= free }
 }
 
-const framesIn = (rows: readonly Row[]): number =>
+const framesIn = (rows: readonly StageRow[]): number =>
   rows.filter((row, index) => beginsFrame(row, rows[index - 1])).length
 
-const beginsFrame = (row: Row, above: Row | undefined): boolean =>
+const beginsFrame = (row: StageRow, above: StageRow | undefined): boolean =>
   !!row.isFramed && !(above?.isFramed && above.namespace === row.namespace)
 
 /** Returns how many of the rows fit, from the first one. A frame that is partly in view keeps its heading. */
-function countFitting(rows: readonly Row[], { room, heightOf }: Plan): number {
+function countFitting(rows: readonly StageRow[], { room, heightOf }: Plan): number {
   let used = 0
   return rows.filter((row, index) => {
     used += heightOf(row) + (beginsFrame(row, rows[index - 1]) ? HEADING_HEIGHT + FRAME_GAP : 0)

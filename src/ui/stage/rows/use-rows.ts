@@ -5,18 +5,18 @@ import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
 import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
-import { LazyModule } from '../../session/sources/lazy-module'
+import { LazySource } from '../../session/sources/lazy-module'
 import { editorLinkOf, incomingOf } from '../../session/work/editor-link'
 import type { StageViews } from '../stage-model'
 import { chainTables } from '../workloads/workload-chains'
-import { LASTING_KINDS, type Row } from './row'
+import { LASTING_KINDS, type StageRow } from './row'
 
 const ROWS_WORKLOADS_MIN = 3
 
 /** The order of the rows needs the app's graph, which a small app doesn't load. */
-const rowList = new LazyModule(() => import('./row-list'))
+const rowList = new LazySource(() => import('./row-list'))
 /** The rows of each stage's views, which remember their order while the stage is unmounted. */
-const sources = new WeakMap<StageViews, Derived<readonly Row[]>>()
+const sources = new WeakMap<StageViews, Derived<readonly StageRow[]>>()
 
 function isLarge(objects: readonly KubeObject[]): boolean {
   const own = objects.filter(
@@ -38,7 +38,7 @@ export const isLargeAppOf = perSession((session) => {
 })
 
 /** Undefined unless rows are wanted, and until the code has loaded. */
-export function useRows(views: StageViews, isWanted: boolean): readonly Row[] | undefined {
+export function useRows(views: StageViews, isWanted: boolean): readonly StageRow[] | undefined {
   const session = useSession()
   const { drafts } = editorLinkOf(session)
   const module = useDerived(
@@ -48,7 +48,7 @@ export function useRows(views: StageViews, isWanted: boolean): readonly Row[] | 
       ),
     [isWanted, drafts],
   )
-  return useDerived<readonly Row[] | undefined>(() => {
+  return useDerived<readonly StageRow[] | undefined>(() => {
     if (!module || !isWanted) return derive([], () => undefined)
     const source = sources.get(views) ?? module.rowsSource(session, views)
     sources.set(views, source)

@@ -11,7 +11,7 @@ import { fillRule, GAP, OVERHANG, useMarksFrame } from './marks-frame'
 import { type StageMeasure, TEXT_COST } from './measure'
 import { placeLabel } from './place-label'
 import { placeSubjects } from './place-subjects'
-import { type Obstacle, routeArrow } from './route'
+import { type ArrowObstacle, routeArrow } from './route'
 
 /** The stage receives a beat's objects a moment after the beat, so the marks wait for them. */
 const MEASURE_DELAYS_MS = [60, 320]
@@ -133,7 +133,7 @@ function distinct(items: readonly Located[]): readonly Located[] {
 /** Returns an SVG path from the first stop to the last. Empty if no two stops are apart. */
 function pathThrough(
   stops: readonly Located[],
-  obstacles: readonly Obstacle[],
+  obstacles: readonly ArrowObstacle[],
   stage: StageMeasure,
 ): string {
   const bounds = inflate(stage.extent, OVERHANG)

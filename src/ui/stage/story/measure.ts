@@ -2,7 +2,7 @@
 import { inflate, type Rect } from '../../base/rect'
 import type { Subject } from '../../session/subject'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
-import type { Obstacle } from './route'
+import type { ArrowObstacle } from './route'
 
 export const TEXT_COST = 60
 const ITEM_COST = 12
@@ -64,8 +64,8 @@ export class StageMeasure {
   }
 
   /** Returns the stage's text, icons and items, as obstacles for the arrow. */
-  obstacles(): readonly Obstacle[] {
-    const obstacles: Obstacle[] = []
+  obstacles(): readonly ArrowObstacle[] {
+    const obstacles: ArrowObstacle[] = []
     const add = (box: DOMRect, cost: number) => {
       if (box.width > 0) obstacles.push({ ...inflate(this.#fromScreen(box), MARGIN), cost })
     }
@@ -89,7 +89,7 @@ export class StageMeasure {
   }
 
   /** Returns the names of the machines as obstacles, for the overview, which paints its text on a canvas. */
-  paintedObstacles(): readonly Obstacle[] {
+  paintedObstacles(): readonly ArrowObstacle[] {
     return [...this.#geometry.rects()]
       .filter(([id]) => id.startsWith('machine:'))
       .map(([, rect]) => this.#fromLayout({ ...rect, width: rect.width * PAINTED_NAME_SCALE }))

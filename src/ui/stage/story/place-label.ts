@@ -2,12 +2,12 @@
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
 import { TEXT_COST } from './measure'
-import type { Obstacle } from './route'
+import type { ArrowObstacle } from './route'
 
 interface LabelConstraints {
   /** The label stands near one of these. Without any, it stands at the top of the stage. */
   readonly anchors: readonly Rect[]
-  readonly obstacles: readonly Obstacle[]
+  readonly obstacles: readonly ArrowObstacle[]
   readonly bounds: Rect
   /** Where the label stands now. It stays there unless another place is clearly better. */
   readonly previous?: Point | undefined
@@ -22,7 +22,7 @@ const STEP_Y = 4
 /** The cost of one pixel of distance, in covered square pixels at cost 1. */
 const DISTANCE_COST = 60
 /** An arrow avoids cards and items too. A label may lie on them, rather than far from its actor. */
-const weightOf = ({ cost }: Obstacle) => (cost >= TEXT_COST ? cost : cost / 16)
+const weightOf = ({ cost }: ArrowObstacle) => (cost >= TEXT_COST ? cost : cost / 16)
 /** Moving the label costs as much as this distance. */
 const MOVE_DISTANCE = 80
 

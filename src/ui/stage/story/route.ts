@@ -2,7 +2,7 @@
 import { centre, type Point, type Rect } from '../../base/rect'
 
 /** An area that the arrow should avoid. `cost` is added for each grid cell that the arrow crosses. */
-export interface Obstacle extends Rect {
+export interface ArrowObstacle extends Rect {
   readonly cost: number
 }
 
@@ -44,7 +44,7 @@ class Grid {
   readonly costs: Uint16Array
   readonly #area: Rect
 
-  constructor(area: Rect, obstacles: readonly Obstacle[]) {
+  constructor(area: Rect, obstacles: readonly ArrowObstacle[]) {
     this.#area = area
     this.size = Math.max(CELL_SIZE_MIN, Math.sqrt((area.width * area.height) / CELLS_MAX))
     this.columns = Math.ceil(area.width / this.size) + 1
@@ -93,7 +93,7 @@ class Grid {
 export function routeArrow(
   from: Rect,
   to: Rect,
-  obstacles: readonly Obstacle[],
+  obstacles: readonly ArrowObstacle[],
   bounds: Rect,
 ): readonly Point[] {
   const x = Math.max(bounds.x, Math.min(from.x, to.x) - DETOUR)

@@ -9,7 +9,7 @@ import { positionOf } from '../surface/placement'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import { fillRule, GAP, OVERHANG, useMarksFrame } from './marks-frame'
 import { placeSubjects } from './place-subjects'
-import { type Obstacle, routeArrow } from './route'
+import { type ArrowObstacle, routeArrow } from './route'
 
 /** How often the marks are measured again, because pods travel and cards mount after a step. */
 const POLL_INTERVAL_MS = 150
@@ -36,7 +36,7 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
   useEffect(() => {
     if (!arrow) return setMarks(undefined)
     let lastInput = ''
-    let painted: readonly Obstacle[] | undefined
+    let painted: readonly ArrowObstacle[] | undefined
     const subjectsOf = (place: Place) =>
       placeSubjects(place, cluster).filter(({ kind }) => !isOverview || kind !== 'component')
     const update = () => {

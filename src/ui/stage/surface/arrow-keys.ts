@@ -5,10 +5,10 @@ import type { Rect } from '../../base/rect'
 import { usePage } from '../../session/owners/contexts'
 import type { PaintedStage } from './painted-stage'
 import { focusTarget, rovingStore } from './roving-focus'
-import { type Direction, type FrameSize, neighbor, type SurfaceGeometry } from './surface-geometry'
+import { type ArrowDirection, type FrameSize, neighbor, type SurfaceGeometry } from './surface-geometry'
 import { type SurfaceView, shiftInto } from './viewport'
 
-const DIRECTIONS: { readonly [key: string]: Direction } = {
+const DIRECTIONS: { readonly [key: string]: ArrowDirection } = {
   ArrowLeft: 'left',
   ArrowRight: 'right',
   ArrowUp: 'up',
@@ -98,7 +98,7 @@ const ARROW_KEY_WIDGETS =
 /**
  * Returns whether the target already uses the arrow key, to navigate within a widget or to scroll.
  */
-function handlesArrowKey(target: EventTarget | null, direction: Direction): boolean {
+function handlesArrowKey(target: EventTarget | null, direction: ArrowDirection): boolean {
   if (!(target instanceof Element)) return false
   if (target.closest(ARROW_KEY_WIDGETS)) return true
   // If no element has focus, the browser scrolls the area that was clicked last, so check that

@@ -1,6 +1,6 @@
 import type { RequestOutcome, RequestRoute } from '#engine/lab/traffic/requests'
 import { centre, type Point, type Rect } from '../../base/rect'
-import type { Source } from '../../session/sources/derive'
+import type { DataSource } from '../../session/sources/derive'
 import type { Subject } from '../../session/subject'
 
 /** The size and item positions that an arrangement passes to the surface, in stage pixels. */
@@ -35,7 +35,7 @@ export interface SurfaceGeometry {
    */
   edgesOf?(route: RequestRoute, outcome?: RequestOutcome): readonly string[]
   /** The sources that `edges` and `edgesOf` read. Undefined if they change only with the geometry. */
-  readonly edgeSources?: readonly Source[]
+  readonly edgeSources?: readonly DataSource[]
 }
 
 /** A wire that can carry requests. */
@@ -76,7 +76,7 @@ export function subjectAt(element: EventTarget | null): Subject | undefined {
   return kind ? ({ kind, key: key.join(':') } as Subject) : undefined
 }
 
-export type Direction = 'left' | 'right' | 'up' | 'down'
+export type ArrowDirection = 'left' | 'right' | 'up' | 'down'
 
 /** The distance added to items in another row, so that left and right prefer the same row. */
 const OTHER_ROW_COST = 200
@@ -89,7 +89,7 @@ const OTHER_ROW_COST = 200
 export function neighbor<K>(
   rects: ReadonlyMap<K, Rect>,
   from: K,
-  direction: Direction,
+  direction: ArrowDirection,
 ): K | undefined {
   const start = rects.get(from)
   if (!start) return undefined

@@ -4,7 +4,7 @@ import type { Rect } from '../../base/rect'
 import { estimateWidth } from '../layout/sizes'
 import { CARD_HEIGHTS, WIDE_CARD } from '../layout/workload-cards'
 import { subjectId } from '../surface/surface-geometry'
-import type { Chain, Chip } from './workload-chains'
+import type { WorkloadChain, Chip } from './workload-chains'
 
 /** `full` and `stacked` have the cubes below the name. `wide` has them beside it, with − and +. */
 export type CardForm = 'full' | 'stacked' | 'wide' | 'two-lines' | 'line'
@@ -21,7 +21,7 @@ export function formOf({ width, height }: Size): CardForm {
 const OWNED_WIDTH_MIN = 108
 
 /** Returns the latest of a workload's ReplicaSets, Jobs or other owned objects that get a line on its card. */
-export function shownOwned({ root, owned }: Chain, size: Size): readonly Chip[] {
+export function shownOwned({ root, owned }: WorkloadChain, size: Size): readonly Chip[] {
   const form = formOf(size)
   const isBesideName = !root.stuck && size.width - estimateWidth(root.shortName) >= OWNED_WIDTH_MIN
   const lines = { full: 2, stacked: 1, wide: 2, 'two-lines': isBesideName ? 2 : 0, line: 0 }[form]
@@ -30,7 +30,7 @@ export function shownOwned({ root, owned }: Chain, size: Size): readonly Chip[] 
 }
 
 /** Divides a card that is `m` times magnified among its object and the items on it, by subject id. */
-export function chainRects(chain: Chain, card: Rect, m = 1): [string, Rect][] {
+export function chainRects(chain: WorkloadChain, card: Rect, m = 1): [string, Rect][] {
   const size = { width: card.width / m, height: card.height / m }
   const items = [chain.root, ...shownOwned(chain, size), chain.autoscaler ?? []].flat()
   const [width, height] = [card.width / items.length, card.height / items.length]

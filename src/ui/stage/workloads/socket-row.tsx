@@ -5,7 +5,7 @@ import { groupBy } from '#engine/std/group-by'
 import { firstFitting } from '../../base/text-width'
 import { viewsOf } from '../../kinds/cluster/views'
 import { podView } from '../../kinds/pod/state'
-import type { Replicas, Socket } from '../../kinds/workloads/sockets'
+import type { Replicas, PodSlot } from '../../kinds/workloads/sockets'
 import { SOCKETS_MAX, socketsOf } from '../../kinds/workloads/sockets'
 import { cubeOf } from '../../marks/looks'
 import type { CubeLook } from '../../marks/pod-cube'
@@ -63,7 +63,7 @@ function Sockets({ replicas: { kind, uid, wanted, firstOrdinal }, width, height 
   const sockets = useDerived(() => {
     const [pods, marks] = [podsByOwner(session), revisionMarks(session)]
     const { nodeReady } = viewsOf(session)
-    const lookOf = ({ pod: key = '', isOld }: Socket): CubeLook => {
+    const lookOf = ({ pod: key = '', isOld }: PodSlot): CubeLook => {
       const pod = session.cluster.pods.get(key)
       if (!pod) return 'missing'
       return cubeOf(

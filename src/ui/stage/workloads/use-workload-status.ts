@@ -3,11 +3,11 @@ import { useWorkloadQueue, waitingText } from '../../kinds/load/bottlenecks'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { whatIfStore } from '../../session/work/what-if'
 import { WAITING } from '../pods/pod-index'
-import type { Status } from '../pods/pod-status'
+import type { PodStatusText } from '../pods/pod-status'
 import { useStageContext } from '../stage-context'
 import type { Chip } from './workload-chains'
 
-interface WorkloadStatus extends Status {
+interface WorkloadStatus extends PodStatusText {
   readonly testId?: string
 }
 

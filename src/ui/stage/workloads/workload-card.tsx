@@ -13,7 +13,7 @@ import { formOf, shownOwned } from './card-form'
 import { SocketRow } from './socket-row'
 import { Stepper, useCounts } from './stepper'
 import { useWorkloadStatus } from './use-workload-status'
-import type { Chain, Chip } from './workload-chains'
+import type { WorkloadChain, Chip } from './workload-chains'
 import { labelOf } from './workload-chains'
 
 const AutoscalerChip = lazyComponent(() => import('../load/autoscaler-chip'))
@@ -26,7 +26,7 @@ const STEPPER_WIDTH = 84
 const AUTOSCALER_WIDTH = { brief: 30, wide: 150 }
 
 interface Props {
-  readonly chain: Chain
+  readonly chain: WorkloadChain
   readonly rect: Rect
 }
 

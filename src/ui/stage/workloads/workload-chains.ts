@@ -9,7 +9,7 @@ import { storedRevision } from '#engine/lab/inspections/helm-release'
 import { compareText } from '#engine/std/go-text'
 import { entryFor, stuckText } from '../../kinds/cluster/diagnosis'
 import { type Focus, isInFocus } from '../../kinds/cluster/focus'
-import type { Progress, Tone } from '../../kinds/kind'
+import type { KindProgress, Tone } from '../../kinds/kind'
 import { byAge } from '../../kinds/objects/by-age'
 import { createdAt } from '../../kinds/objects/created-at'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
@@ -45,7 +45,7 @@ export interface Chip {
   readonly lacksComponent?: boolean
   /** Undefined for an object that has no state, such as a ConfigMap. */
   readonly tone?: Tone
-  readonly progress?: Progress
+  readonly progress?: KindProgress
   readonly replicas?: Replicas
   /** The key of a HorizontalPodAutoscaler, which has its own chip. Undefined for other kinds. */
   readonly autoscalerKey?: string
@@ -54,7 +54,7 @@ export interface Chip {
 }
 
 /** An object with its autoscaler and the objects through which it owns pods, oldest first. */
-export interface Chain {
+export interface WorkloadChain {
   readonly autoscaler?: Chip
   readonly root: Chip
   readonly owned: readonly Chip[]
@@ -107,7 +107,7 @@ const OWNED_MAX = 3
  * Builds the chains of the workload row, oldest first. Of objects created in the same second,
  * workloads come last, so that they are next to their pending pods.
  */
-export function workloadChains(input: ChainInput): readonly Chain[] {
+export function workloadChains(input: ChainInput): readonly WorkloadChain[] {
   const tables = chainTables(input.cluster)
   const objectsOf = (group: readonly { all(): readonly KubeObject[] }[]) =>
     group
@@ -237,7 +237,7 @@ const NOTES: { readonly [word: string]: string } = {
   DeadlineExceeded: 'failed',
 }
 
-function progressSummary({ done, desired, label }: Progress): string {
+function progressSummary({ done, desired, label }: KindProgress): string {
   return done > desired ? `${done} ${label}, wants ${desired}` : `${done} of ${desired} ${label}`
 }
 
@@ -254,7 +254,7 @@ function rankOf({ kind, progress }: Chip): number {
 const NAME_SCALE = 1.15
 
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */
-export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
+export function outlineOf({ autoscaler, root, owned }: WorkloadChain): ChainOutline {
   const { kind, shortName, replicas } = root
   return {
     id: subjectId(root.subject),

@@ -10,7 +10,7 @@ import { componentElection, type LeaderElection } from '../../../client/leader-e
 import type { Reflector } from '../../../client/reflector'
 import { systemAccount } from '../../../client/service-account'
 import { unknownCause } from '../../../sim/causes'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { InstanceGroup } from '../provider/api'
@@ -49,7 +49,7 @@ export function clusterAutoscaler(options: AutoscalerOptions): ProcessFactory {
   return (env) => new ClusterAutoscaler(env, options)
 }
 
-class ClusterAutoscaler implements Process {
+class ClusterAutoscaler implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #settings: AutoscalerSettings
   readonly #provider: ProviderClient

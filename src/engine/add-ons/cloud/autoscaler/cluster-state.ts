@@ -11,7 +11,7 @@ import type { AutoscalerSettings } from './options'
  * failed. `unregistered`: it has lost its Node. `longUnregistered`: it has had no Node for longer
  * than --max-node-provision-time.
  */
-export type Readiness = 'ready' | 'upcoming' | 'unready' | 'unregistered' | 'longUnregistered'
+export type NodeReadiness = 'ready' | 'upcoming' | 'unready' | 'unregistered' | 'longUnregistered'
 
 interface Member {
   readonly node: Node | undefined
@@ -57,7 +57,7 @@ export class ClusterState {
     }
   }
 
-  readinessOf(name: string): Readiness {
+  readinessOf(name: string): NodeReadiness {
     const { node, hasStarted = false, since = this.#now } = this.#members.get(name) ?? {}
     const isOverdue = this.#now - since > this.#settings.maxNodeProvisionTime
     if (!node) return isOverdue ? 'longUnregistered' : hasStarted ? 'unregistered' : 'upcoming'

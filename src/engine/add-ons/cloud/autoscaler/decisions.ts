@@ -10,7 +10,7 @@ import {
   recordTimeout,
 } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import { type Cause, causesPerStepMax, mergeCauses, unknownCause } from '../../../sim/causes'
+import { type EventCause, causesPerStepMax, mergeCauses, unknownCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Micros } from '../../../sim/time'
 
@@ -19,7 +19,7 @@ export class AutoscalerDecisions {
   /** The latest write that freed capacity: a node was added, or a bound pod was removed. */
   #freed = unknownCause
   /** The write after which each node became unneeded, by node name. */
-  readonly #unneeded = new Map<string, Cause>()
+  readonly #unneeded = new Map<string, EventCause>()
 
   constructor(env: ProcessEnv, pods: Reflector<Pod>, nodes: Reflector<Node>) {
     this.#env = env
@@ -47,7 +47,7 @@ export class AutoscalerDecisions {
   }: {
     readonly helped: readonly Pod[]
     readonly count: number
-  }): Cause {
+  }): EventCause {
     const because = helped
       .slice(0, causesPerStepMax)
       .map((pod) => versionCause(this.#env.causes, pod))
@@ -57,7 +57,7 @@ export class AutoscalerDecisions {
   }
 
   /** Explains the taint that marks a node as a candidate for removal, or the taint's removal. */
-  explainNeed(node: string, isUnneeded: boolean): Cause {
+  explainNeed(node: string, isUnneeded: boolean): EventCause {
     if (!isUnneeded) {
       this.#unneeded.delete(node)
       return explain(`found that ${node} could no longer be removed`, unknownCause)
@@ -68,7 +68,7 @@ export class AutoscalerDecisions {
   }
 
   /** Records that a node has stayed unneeded for `duration`, and returns that step. */
-  recordUnneededTime(node: Node, duration: Micros): Cause {
+  recordUnneededTime(node: Node, duration: Micros): EventCause {
     const { name } = node.metadata
     const text = `found that ${name} had been unneeded for at least ${formatSeconds(duration)}`
     const timeout = { actor: 'cluster-autoscaler', object: stepObject('Node', node), text }

@@ -5,7 +5,7 @@ import type { ApiClient } from '../../../client/api-client'
 import { isAlreadyExists } from '../../../client/result'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
-import type { Readiness } from './cluster-state'
+import type { NodeReadiness } from './cluster-state'
 
 /**
  * The ConfigMap that holds the autoscaler's status. Events about node groups are recorded on it
@@ -23,7 +23,7 @@ export interface GroupStatus {
   readonly max: number
   readonly size: number
   /** The readiness of each of the group's instances. */
-  readonly members: readonly Readiness[]
+  readonly members: readonly NodeReadiness[]
   /** The number of the group's nodes that are currently unneeded. */
   readonly candidates: number
   readonly isBackingOff: boolean
@@ -60,7 +60,7 @@ export class StatusWriter {
 
 function groupText(group: GroupStatus): string {
   const { name, min, max, size, members, candidates, isBackingOff } = group
-  const count = (readiness: Readiness) => members.filter((other) => other === readiness).length
+  const count = (readiness: NodeReadiness) => members.filter((other) => other === readiness).length
   const activity = count('upcoming') > 0 ? 'InProgress' : 'NoActivity'
   const scaleUp = !group.isHealthy ? 'Unhealthy' : isBackingOff ? 'Backoff' : activity
   return `- name: ${name}

@@ -6,7 +6,7 @@ import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import { componentElection, type LeaderElection } from '../../../client/leader-election'
 import { systemAccount } from '../../../client/service-account'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { ProviderClient } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
@@ -44,7 +44,7 @@ export function cloudControllerManager(options: CloudManagerOptions): ProcessFac
   return (env) => new CloudControllerManager(env, options)
 }
 
-class CloudControllerManager implements Process {
+class CloudControllerManager implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #options: CloudManagerOptions
   readonly #election: LeaderElection

@@ -5,11 +5,11 @@ import type { ApiClient } from '../../../client/api-client'
 import { routeDeletionKey } from '../../../client/causes'
 import { changeCause, explain, laterCause, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
-import { type Cause, unknownCause } from '../../../sim/causes'
+import { type EventCause, unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { groupBy } from '../../../std/group-by'
-import type { Route } from '../provider/api'
+import type { CloudRoute } from '../provider/api'
 import { formatProviderError } from '../provider/client'
 import type { CloudContext, CloudController } from './context'
 import { isOnPremises, networkConditionPatch } from './node-controller'
@@ -31,7 +31,7 @@ class RouteController {
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
   /** The cause of the latest deletion of a Node, which leaves its route behind. */
-  #nodeDeletion: Cause = unknownCause
+  #nodeDeletion: EventCause = unknownCause
 
   constructor(context: CloudContext) {
     this.#context = context
@@ -83,7 +83,7 @@ class RouteController {
   }
 
   /** Creates a Node's missing routes, of which a dual-stack Node can have two. */
-  *#createRoutes(node: Node, routes: readonly Route[]): Task<void> {
+  *#createRoutes(node: Node, routes: readonly CloudRoute[]): Task<void> {
     const { name, uid } = node.metadata
     const { causes, clock } = this.#context.env
     const assigned = changeCause<Node>(causes, node, ({ spec }) => spec.podCIDR === undefined)
@@ -122,8 +122,8 @@ class RouteController {
 /** Computes the routes to create, and the stale routes to delete because no Node has their CIDR. */
 export function planRoutes(
   nodes: readonly Node[],
-  existing: readonly Route[],
-): { readonly add: readonly Route[]; readonly remove: readonly Route[] } {
+  existing: readonly CloudRoute[],
+): { readonly add: readonly CloudRoute[]; readonly remove: readonly CloudRoute[] } {
   const targets = new Map(existing.map(({ cidr, target }) => [cidr, target]))
   const desired = new Map<string, string>()
   for (const node of nodes) {

@@ -6,7 +6,7 @@ import { keyOf } from '../../../api/object'
 import { goQuote } from '../../../std/go-text'
 import { familiesOf } from '../manager/load-balancer-spec'
 import type { AnnotationSupport } from '../unsimulated-annotations'
-import type { Pool } from './pool'
+import type { AddressPool } from './pool'
 
 const prefixes = ['metallb.io/', 'metallb.universe.tf/']
 const annotationNames = [
@@ -46,7 +46,7 @@ const familyOf = (ip: string): Family => (ip.includes(':') ? 'IPv6' : 'IPv4')
  */
 export function allocate(
   { service, ips: current }: Assignment,
-  pools: readonly Pool[],
+  pools: readonly AddressPool[],
   others: readonly Assignment[],
 ): Allocation | string {
   const requested = requestedIps(service)

@@ -10,7 +10,7 @@ import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import { recordComponentGap } from '../../../sim/notices'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
 import { addressesOf, wantsBalancer } from '../manager/load-balancer-spec'
@@ -18,7 +18,7 @@ import { reportUnsimulatedAnnotations } from '../unsimulated-annotations'
 import { metallbAccount } from './account'
 import { type Assignment, allocate, formatIps, metallbAnnotations } from './allocator'
 import { log, logStart } from './log'
-import { type Config, type Pool, parseConfig, parsePools, poolConfigMap } from './pool'
+import { type MetallbConfig, type AddressPool, parseConfig, parsePools, poolConfigMap } from './pool'
 import { IPADDRESSPOOLS, poolAnnotation, usesResources } from './resources'
 import { serveProbes, serveWebhook } from './servers'
 
@@ -30,7 +30,7 @@ export function metallbController(server: string, context: PodProgramContext): P
   return (env) => new MetallbController(env, server, context)
 }
 
-class MetallbController implements Process {
+class MetallbController implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -43,7 +43,7 @@ class MetallbController implements Process {
    * informer cache doesn't show yet.
    */
   readonly #assigned = new Map<string, Assignment>()
-  #pools: readonly Pool[] = []
+  #pools: readonly AddressPool[] = []
 
   constructor(env: ProcessEnv, server: string, context: PodProgramContext) {
     this.#env = env
@@ -93,7 +93,7 @@ class MetallbController implements Process {
   }
 
   /** Loads the pools. If the configuration is invalid, the last valid one stays in effect. */
-  #loadConfig(config: Config | string): void {
+  #loadConfig(config: MetallbConfig | string): void {
     const report = (level: 'warn' | 'error', msg: string) =>
       log(this.#env, 'main.go:140', { level, msg, op: 'setConfig' })
     if (typeof config === 'string') {

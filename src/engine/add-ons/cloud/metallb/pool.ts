@@ -25,15 +25,15 @@ export const configSupport: OptionSupport = {
   simulated: 'address-pools addresses auto-assign avoid-buggy-ips name protocol',
 }
 
-export interface Pool {
+export interface AddressPool {
   readonly name: string
   readonly addresses: readonly string[]
   /** Whether Services get the pool's addresses without asking for the pool or the address. */
   readonly autoAssigns: boolean
 }
 
-export interface Config {
-  readonly pools: readonly Pool[]
+export interface MetallbConfig {
+  readonly pools: readonly AddressPool[]
   /** The fields that are set and have no effect. */
   readonly unsimulated: readonly string[]
 }
@@ -45,14 +45,14 @@ const fieldsOf = (value: unknown): Fields =>
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 
 /** Parses MetalLB's configuration. Returns an error message if it is invalid. */
-export function parseConfig(text: string): Config | string {
+export function parseConfig(text: string): MetallbConfig | string {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `could not parse config: ${parsed.error}`
   return loadPools(fieldsOf(parsed.value))
 }
 
 /** Like `parseConfig`, for IPAddressPool objects. */
-export function parsePools(objects: Iterable<MetallbObject>): Config | string {
+export function parsePools(objects: Iterable<MetallbObject>): MetallbConfig | string {
   const entries = [...objects].map(({ metadata: { name }, spec = {} }) => {
     const { addresses, autoAssign, avoidBuggyIPs } = spec
     return { name, addresses, 'auto-assign': autoAssign, 'avoid-buggy-ips': avoidBuggyIPs }
@@ -60,9 +60,9 @@ export function parsePools(objects: Iterable<MetallbObject>): Config | string {
   return loadPools({ 'address-pools': entries })
 }
 
-function loadPools(config: Fields): Config | string {
+function loadPools(config: Fields): MetallbConfig | string {
   const entries = listOf(config['address-pools']).map(fieldsOf)
-  const pools: Pool[] = []
+  const pools: AddressPool[] = []
   const defined: AddressRange[] = []
   for (const entry of entries) {
     const name = String(entry.name ?? '')

@@ -8,7 +8,7 @@ import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { hash32 } from '../../../sim/random'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
@@ -42,7 +42,7 @@ export function metallbSpeaker(server: string, network: Layer2Network): ProcessF
   return (env) => new MetallbSpeaker(env, server, network)
 }
 
-class MetallbSpeaker implements Process {
+class MetallbSpeaker implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #network: Layer2Network
   readonly #members: Memberlist

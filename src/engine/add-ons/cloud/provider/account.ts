@@ -16,7 +16,7 @@ import {
   type ProviderResult,
   providerName,
   type ResizeShortfall,
-  type Route,
+  type CloudRoute,
 } from './api'
 import type { ProviderFlavor } from './flavors/flavor'
 import {
@@ -26,7 +26,7 @@ import {
   millsForDisks,
   millsPerBalancer,
   millsPerControlPlane,
-  type Size,
+  type InstanceSize,
 } from './prices'
 
 /** The simulated machines that the provider offers as instances. */
@@ -57,7 +57,7 @@ export interface PublicRoutes {
 }
 
 /** A node group's name and the size of each of its instances. */
-export interface GroupSize extends Size {
+export interface GroupSize extends InstanceSize {
   readonly name: string
 }
 
@@ -97,7 +97,7 @@ interface Group extends GroupSize {
   size: number
 }
 
-export interface Balancer {
+export interface CloudBalancer {
   readonly spec: LoadBalancerSpec
   /** The IPv4 address reserved for the load balancer, even if it serves only IPv6. */
   readonly ip: string
@@ -144,9 +144,9 @@ const noCapacity = {
  * survives process restarts.
  */
 export class CloudAccount {
-  readonly #balancers = new Map<string, Balancer>()
+  readonly #balancers = new Map<string, CloudBalancer>()
   readonly #internet: PublicRoutes
-  readonly routes = new Map<string, Route>()
+  readonly routes = new Map<string, CloudRoute>()
   readonly #datacenter: Datacenter
   readonly #isHosted: boolean
   readonly #podsPerNode: number
@@ -324,11 +324,11 @@ export class CloudAccount {
     return Math.min(left('instances'), Math.floor(left('cpus') / coresOf(cpu)))
   }
 
-  get balancers(): ReadonlyMap<string, Balancer> {
+  get balancers(): ReadonlyMap<string, CloudBalancer> {
     return this.#balancers
   }
 
-  balancerAt(address: string): Balancer | undefined {
+  balancerAt(address: string): CloudBalancer | undefined {
     for (const balancer of this.#balancers.values()) {
       if (balancer.ips.includes(address)) return balancer
     }
@@ -348,7 +348,7 @@ export class CloudAccount {
    * Creates a load balancer, or updates the existing one with that name, which keeps its address
    * unless the spec requests another.
    */
-  putBalancer(spec: LoadBalancerSpec, readyAt: Micros): ProviderResult<Balancer> {
+  putBalancer(spec: LoadBalancerSpec, readyAt: Micros): ProviderResult<CloudBalancer> {
     const old = this.balancers.get(spec.name)
     const hostname = this.#flavor.proxyHostname?.(spec.name, this.#region)
     if (hostname !== undefined && spec.ip !== undefined) {
@@ -389,7 +389,7 @@ export class CloudAccount {
   }
 
   /** A snapshot of the account, for the provider's console on the page. */
-  snapshot(isHealthy: (balancer: Balancer, target: string) => boolean): ProviderState {
+  snapshot(isHealthy: (balancer: CloudBalancer, target: string) => boolean): ProviderState {
     const instances = this.#datacenter.machines().map((machine) => {
       const { id, name, type, zone, state } = this.#instance(machine)
       const memberOf = this.#groupOf(name)

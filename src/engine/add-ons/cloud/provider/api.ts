@@ -78,7 +78,7 @@ export interface LoadBalancerSpec {
   readonly targets: readonly string[]
 }
 
-export interface Route {
+export interface CloudRoute {
   readonly cidr: string
   /** The name of the instance that the CIDR is routed to. */
   readonly target: string
@@ -127,14 +127,14 @@ export interface Operations {
     readonly result: Addresses
   }
   readonly deleteBalancer: { readonly params: { readonly name: string }; readonly result: null }
-  readonly listRoutes: { readonly params: object; readonly result: readonly Route[] }
-  readonly putRoute: { readonly params: Route; readonly result: null }
+  readonly listRoutes: { readonly params: object; readonly result: readonly CloudRoute[] }
+  readonly putRoute: { readonly params: CloudRoute; readonly result: null }
   readonly deleteRoute: { readonly params: { readonly cidr: string }; readonly result: null }
 }
 
-export type Operation = keyof Operations
+export type CloudOperation = keyof Operations
 
-export interface ProviderRequest<O extends Operation = Operation> {
+export interface ProviderRequest<O extends CloudOperation = CloudOperation> {
   readonly operation: O
   readonly params: Operations[O]['params']
 }

@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import {
-  type Operation,
+  type CloudOperation,
   type Operations,
   type ProviderError,
   type ProviderResult,
@@ -10,10 +10,10 @@ import {
   providerTimeout,
 } from './api'
 
-type Description<O extends Operation> = (params: Operations[O]['params']) => string
+type Description<O extends CloudOperation> = (params: Operations[O]['params']) => string
 
 /** Describes each operation that changes something at the provider. */
-const changes: { readonly [O in Operation]?: Description<O> } = {
+const changes: { readonly [O in CloudOperation]?: Description<O> } = {
   deleteInstance: ({ name }) => `delete the instance ${name}`,
   resizeGroup: ({ name, size }) => `resize the node group ${name} to ${size}`,
   putBalancer: ({ service }) => `set up the load balancer for ${service}`,
@@ -35,7 +35,7 @@ export class ProviderClient {
   }
 
   /** Calls the provider. A request for a change is recorded, and becomes the task's cause. */
-  *call<O extends Operation>(
+  *call<O extends CloudOperation>(
     operation: O,
     params: Operations[O]['params'],
   ): Task<ProviderResult<Operations[O]['result']>> {

@@ -24,7 +24,7 @@ const keyOf = ({ host, port, path }: HealthCheckTarget) => `${host}:${port}${pat
  * Runs the load balancers' periodic HTTP health checks. Load balancers that check the same host,
  * port and path share one check.
  */
-export class HealthChecks {
+export class HealthChecker {
   readonly #env: ProcessEnv
   readonly #onChange: (host: string, isHealthy: boolean) => void
   readonly #checks = new Map<string, Check>()

@@ -13,7 +13,7 @@ export const millsForDisks = (gibs: number): number => Math.round((gibs * 100) /
 
 const gib = 2 ** 30
 
-export interface Size {
+export interface InstanceSize {
   readonly cpu: string
   readonly memory: string
 }
@@ -30,7 +30,7 @@ export interface InstanceType {
  * Returns the instance type for a machine size. A size that the provider doesn't offer is named
  * `custom-CPU-MEMORY`.
  */
-export function instanceType({ instanceType: nameOf }: ProviderFlavor, size: Size): InstanceType {
+export function instanceType({ instanceType: nameOf }: ProviderFlavor, size: InstanceSize): InstanceType {
   const { cpu, memory } = size
   const cores = coresOf(cpu)
   const gibs = quantityValue(mustQuantity(memory)) / gib

@@ -1,19 +1,19 @@
 import { TokenBucket } from '../../../client/rate-limit'
 import type { ProviderState } from '../../../lab/state'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
-import type { Balancer, CloudAccount } from './account'
+import type { CloudBalancer, CloudAccount } from './account'
 import {
   type LoadBalancerSpec,
-  type Operation,
+  type CloudOperation,
   type Operations,
   type ProviderError,
   type ProviderRequest,
   type ProviderResult,
   providerPort,
 } from './api'
-import { HealthChecks, type HealthCheckTarget } from './health-checks'
+import { HealthChecker, type HealthCheckTarget } from './health-checks'
 import { BalancerTraffic } from './traffic'
 
 /** The rate limits of the provider's API, normally and while it is throttled. */
@@ -38,7 +38,7 @@ const throttled: ProviderError = {
 type Outcome<T> = ProviderResult<T> | Task<ProviderResult<T>>
 
 type Handlers = {
-  readonly [O in Operation]: (params: Operations[O]['params']) => Outcome<Operations[O]['result']>
+  readonly [O in CloudOperation]: (params: Operations[O]['params']) => Outcome<Operations[O]['result']>
 }
 
 const done = { ok: true, value: null } as const
@@ -61,12 +61,12 @@ export function providerServer(
   return (env) => new ProviderServer(env, account, { balancerService, disks })
 }
 
-export class ProviderServer implements Process {
+export class ProviderServer implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #account: CloudAccount
   readonly #balancerService: string
   readonly #disks: DiskHandler | undefined
-  readonly #checks: HealthChecks
+  readonly #checks: HealthChecker
   readonly #handlers: Handlers
   readonly #normalBucket: TokenBucket
   readonly #throttledBucket: TokenBucket
@@ -84,7 +84,7 @@ export class ProviderServer implements Process {
     this.#normalBucket = new TokenBucket(env.clock, normalRate.qps, normalRate.burst)
     this.#throttledBucket = new TokenBucket(env.clock, throttledRate.qps, throttledRate.burst)
     this.#throttledRouteBucket = new TokenBucket(env.clock, throttledRate.qps, throttledRate.burst)
-    this.#checks = new HealthChecks(env, (host, isHealthy) => {
+    this.#checks = new HealthChecker(env, (host, isHealthy) => {
       account.version++
       env.note(isHealthy ? 'cloud.target.up' : 'cloud.target.down', host)
     })
@@ -92,7 +92,7 @@ export class ProviderServer implements Process {
   }
 
   start(): void {
-    const isHealthy = (balancer: Balancer, target: string) => this.#isHealthy(balancer, target)
+    const isHealthy = (balancer: CloudBalancer, target: string) => this.#isHealthy(balancer, target)
     const traffic = new BalancerTraffic(this.#env, this.#account, isHealthy)
     this.#env.host.provide(this.#balancerService, traffic)
     this.#env.network.listen(providerPort, {
@@ -128,7 +128,7 @@ export class ProviderServer implements Process {
    * Real providers limit each kind of call by itself. The route controller and the autoscaler both
    * poll every ten seconds, so with a shared bucket one of them would never get through.
    */
-  #throttledBucketOf(operation: Operation): TokenBucket {
+  #throttledBucketOf(operation: CloudOperation): TokenBucket {
     if (operation === 'listRoutes') return this.#normalBucket
     return operation === 'putRoute' ? this.#throttledRouteBucket : this.#throttledBucket
   }
@@ -189,7 +189,7 @@ export class ProviderServer implements Process {
     }
   }
 
-  *#putBalancer(spec: LoadBalancerSpec): Task<ProviderResult<Balancer>> {
+  *#putBalancer(spec: LoadBalancerSpec): Task<ProviderResult<CloudBalancer>> {
     const { clock, random } = this.#env
     const { balancers } = this.#account
     const provisioningTime = balancers.has(spec.name)
@@ -218,12 +218,12 @@ export class ProviderServer implements Process {
     this.#checks.watch(all)
   }
 
-  #checkOf({ spec }: Balancer, target: string): HealthCheckTarget | undefined {
+  #checkOf({ spec }: CloudBalancer, target: string): HealthCheckTarget | undefined {
     const host = this.#account.machine(target)?.ip
     return host === undefined ? undefined : { host, ...spec.health }
   }
 
-  #isHealthy(balancer: Balancer, target: string): boolean {
+  #isHealthy(balancer: CloudBalancer, target: string): boolean {
     const endpoint = this.#checkOf(balancer, target)
     return endpoint !== undefined && this.#checks.isHealthy(endpoint)
   }

@@ -1,7 +1,7 @@
 import { isInRange, parseRange } from '../../../api/networking/address-range'
 import type { ProcessEnv } from '../../../sim/process'
 import { hash32 } from '../../../sim/random'
-import type { Balancer, CloudAccount } from './account'
+import type { CloudBalancer, CloudAccount } from './account'
 import type { LoadBalancerSpec } from './api'
 
 /** A connection that arrives at a public address. */
@@ -23,12 +23,12 @@ interface ForwardTarget {
 export class BalancerTraffic {
   readonly #env: ProcessEnv
   readonly #account: CloudAccount
-  readonly #isHealthy: (balancer: Balancer, target: string) => boolean
+  readonly #isHealthy: (balancer: CloudBalancer, target: string) => boolean
 
   constructor(
     env: ProcessEnv,
     account: CloudAccount,
-    isHealthy: (balancer: Balancer, target: string) => boolean,
+    isHealthy: (balancer: CloudBalancer, target: string) => boolean,
   ) {
     this.#env = env
     this.#account = account

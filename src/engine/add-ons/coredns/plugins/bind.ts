@@ -1,11 +1,11 @@
 // CoreDNS's `bind` plugin, which selects the addresses that a server block listens on.
-import type { Directive } from '../corefile'
+import type { CorefileDirective } from '../corefile'
 import { wrongArgCount } from '../plugin'
 import { CorefileError } from '../tokens'
 import { isAddress } from '../zones'
 
 /** The addresses of a server block's listeners. */
-export interface Binding {
+export interface ListenAddresses {
   /** Whether the block serves the pod's own containers, on the loopback address. */
   readonly hasLoopback: boolean
   /** Whether the block serves the pod's address, and so the Service. */
@@ -18,7 +18,7 @@ export const isLoopback = (address: string): boolean => /^(127\.|::1$)/.test(add
 const isWildcard = (address: string): boolean => address === '0.0.0.0' || address === '::'
 
 /** Parses the `bind` directives of a server block. `own` are the addresses of the pod. */
-export function parseBinding(lines: readonly Directive[], own: () => readonly string[]): Binding {
+export function parseBinding(lines: readonly CorefileDirective[], own: () => readonly string[]): ListenAddresses {
   if (lines.length === 0) return { hasLoopback: true, hasPodAddress: true }
   const expand = (word: string): readonly string[] => {
     if (word === 'lo') return ['127.0.0.1']

@@ -1,14 +1,14 @@
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import { type DnsRecord, headerBits } from '../../../userland/dns/message'
-import type { Directive, Statement } from '../corefile'
+import type { CorefileDirective, CorefileLine } from '../corefile'
 import {
   afterReply,
   durationOf,
   onlyDirective,
   type Plugin,
   type PluginDeps,
-  type Query,
-  type Reply,
+  type DnsQuery,
+  type DnsReply,
   unknownProperty,
   wrongArgCount,
 } from '../plugin'
@@ -16,7 +16,7 @@ import { CorefileError } from '../tokens'
 import { type ZoneKey, zoneOf, zonesOf } from '../zones'
 
 interface CacheEntry {
-  readonly reply: Reply
+  readonly reply: DnsReply
   readonly since: Micros
   readonly until: Micros
 }
@@ -67,9 +67,9 @@ export const cache: Plugin = (lines, { keys, deps }, next) => {
   }
 }
 
-const isAnswer = ({ code }: Reply): boolean => code === 'NOERROR' || code === 'NXDOMAIN'
+const isAnswer = ({ code }: DnsReply): boolean => code === 'NOERROR' || code === 'NXDOMAIN'
 
-function settingsOf({ args, block }: Directive, keys: readonly ZoneKey[]): Settings {
+function settingsOf({ args, block }: CorefileDirective, keys: readonly ZoneKey[]): Settings {
   const [first = ''] = args
   const hasTtl = /^-?\d+$/.test(first)
   if (hasTtl) validateTtl(Number(first))
@@ -121,7 +121,7 @@ function settingsOf({ args, block }: Directive, keys: readonly ZoneKey[]): Setti
   }
 }
 
-function parseServfail(option: Statement | undefined): Micros {
+function parseServfail(option: CorefileLine | undefined): Micros {
   if (option && option.args.length !== 1) wrongArgCount(option)
   const ttl = durationOf(option?.args[0] ?? '5s')
   if (ttl < 0) throw new CorefileError('invalid negative ttl for servfail')
@@ -130,7 +130,7 @@ function parseServfail(option: Statement | undefined): Micros {
 }
 
 function parseServeStale(
-  option: Statement | undefined,
+  option: CorefileLine | undefined,
 ): Pick<Settings, 'staleMax' | 'verifiesStale'> {
   if (!option) return { staleMax: 0, verifiesStale: false }
   if (option.args.length > 2) wrongArgCount(option)
@@ -161,7 +161,7 @@ class ResponseCache {
   }
 
   /** Returns the cached reply to a query. Undefined if there is none that may be served. */
-  find({ name, type }: Query): { readonly reply: Reply; readonly isStale: boolean } | undefined {
+  find({ name, type }: DnsQuery): { readonly reply: DnsReply; readonly isStale: boolean } | undefined {
     const { staleMax, keepsTtl } = this.#settings
     const key = `${name} ${type}`
     const now = this.#deps.monotonic()
@@ -173,7 +173,7 @@ class ResponseCache {
     return { reply: { ...reply, bits: reply.bits | headerBits.aa }, isStale: entry.until <= now }
   }
 
-  add({ name, type }: Query, reply: Reply): Reply {
+  add({ name, type }: DnsQuery, reply: DnsReply): DnsReply {
     const isFailure = reply.code === 'SERVFAIL'
     const kind = reply.code === 'NOERROR' && reply.answers.length > 0 ? 'success' : 'denial'
     const { capacity, maxTtl, minTtl, disabledZones } = this.#settings.limits[kind]
@@ -202,17 +202,17 @@ class ResponseCache {
  * Returns how long a reply may be cached, in seconds. For a negative reply the zone's SOA record
  * sets this (RFC 2308); undefined if the reply has no SOA record.
  */
-function ttlOf({ answers, authority }: Reply, kind: Kind): number | undefined {
+function ttlOf({ answers, authority }: DnsReply, kind: Kind): number | undefined {
   if (kind === 'success') return Math.min(...answers.map(({ ttl }) => ttl))
   const soa = authority.find(({ type }) => type === 'SOA')
   return soa && Math.min(soa.ttl, Number(soa.data.split(' ').at(-1)))
 }
 
-const mapTtls = (reply: Reply, change: (ttl: number) => number): Reply => {
+const mapTtls = (reply: DnsReply, change: (ttl: number) => number): DnsReply => {
   const all = (records: readonly DnsRecord[]) =>
     records.map((record) => ({ ...record, ttl: change(record.ttl) }))
   return { ...reply, answers: all(reply.answers), authority: all(reply.authority) }
 }
 
-const capTtls = (reply: Reply, maxTtl: number) => mapTtls(reply, (ttl) => Math.min(ttl, maxTtl))
-const subtractAge = (reply: Reply, age: number) => mapTtls(reply, (ttl) => Math.max(0, ttl - age))
+const capTtls = (reply: DnsReply, maxTtl: number) => mapTtls(reply, (ttl) => Math.min(ttl, maxTtl))
+const subtractAge = (reply: DnsReply, age: number) => mapTtls(reply, (ttl) => Math.max(0, ttl - age))

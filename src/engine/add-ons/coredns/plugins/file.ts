@@ -1,6 +1,6 @@
 import { type Micros, seconds } from '../../../sim/time'
 import type { DnsRecord } from '../../../userland/dns/message'
-import type { Directive } from '../corefile'
+import type { CorefileDirective } from '../corefile'
 import {
   afterReply,
   authoritative,
@@ -8,7 +8,7 @@ import {
   fallsThrough,
   type Handler,
   type Plugin,
-  type Query,
+  type DnsQuery,
   type ReplyOrFuture,
   unknownProperty,
   wrongArgCount,
@@ -25,7 +25,7 @@ const reloadInterval: Micros = seconds(60)
 export const file: Plugin = (lines, block, next) =>
   lines.reduceRight((fallback, line) => zonesFrom(line, block, fallback), next)
 
-function zonesFrom(line: Directive, block: BlockContext, next: Handler): Handler {
+function zonesFrom(line: CorefileDirective, block: BlockContext, next: Handler): Handler {
   const [path, ...zoneArgs] = line.args
   if (path === undefined) wrongArgCount(line)
   let fallthroughZones: readonly string[] | undefined
@@ -91,7 +91,7 @@ class Zone {
     }
   }
 
-  answer(query: Query, depth: number, fallback?: Handler): ReplyOrFuture {
+  answer(query: DnsQuery, depth: number, fallback?: Handler): ReplyOrFuture {
     this.#reloadIfChanged()
     const { name, type } = query
     const records = this.#recordsFor(name)

@@ -2,18 +2,18 @@ import { Future } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { type DnsMessage, newDnsQuery } from '../../../userland/dns/message'
 import { parseResolvConf } from '../../../userland/dns/resolver'
-import type { Directive, Statement } from '../corefile'
+import type { CorefileDirective, CorefileLine } from '../corefile'
 import {
   afterReply,
   durationOf,
   type Plugin,
   type PluginDeps,
-  type Query,
-  type Reply,
+  type DnsQuery,
+  type DnsReply,
   type ReplyOrFuture,
   replyFrom,
   replyOf,
-  type Upstream,
+  type DnsUpstream,
   unknownProperty,
   wrongArgCount,
 } from '../plugin'
@@ -52,7 +52,7 @@ const options = new Set([
 interface Settings extends HealthSettings {
   readonly from: string
   readonly except: readonly string[]
-  readonly upstreams: readonly Upstream[]
+  readonly upstreams: readonly DnsUpstream[]
   readonly policy: string
   readonly concurrentMax: number
   /** The error message for a query that exceeds `concurrentMax`. */
@@ -82,7 +82,7 @@ export const forward: Plugin = (lines, { deps }, next) =>
     }
   }, next)
 
-function settingsOf(line: Directive, { read }: PluginDeps): Settings {
+function settingsOf(line: CorefileDirective, { read }: PluginDeps): Settings {
   const { args, block } = line
   const [from, ...to] = args
   if (from === undefined || to.length === 0) wrongArgCount(line)
@@ -131,13 +131,13 @@ function settingsOf(line: Directive, { read }: PluginDeps): Settings {
   }
 }
 
-function numberOf(option: Statement): number {
+function numberOf(option: CorefileLine): number {
   const [text = wrongArgCount(option)] = option.args
   if (/^\d+$/.test(text)) return Number(text)
   throw new CorefileError(`strconv.Atoi: parsing "${text}": invalid syntax`)
 }
 
-function codesOf(option: Statement | undefined): readonly string[] {
+function codesOf(option: CorefileLine | undefined): readonly string[] {
   if (option?.args.length === 0) wrongArgCount(option)
   return (option?.args ?? []).map((text) => {
     if (/^(NOERROR|FORMERR|SERVFAIL|NXDOMAIN|NOTIMP|REFUSED|NOTAUTH|NOTZONE)$/i.test(text))
@@ -150,7 +150,7 @@ function codesOf(option: Statement | undefined): readonly string[] {
  * Parses an upstream argument: `8.8.8.8`, `10.0.0.1:1053`, `tls://1.1.1.1`, or the path of a
  * resolv.conf file.
  */
-function upstreamsOf(text: string, read: PluginDeps['read'], isTcp: boolean): Upstream[] {
+function upstreamsOf(text: string, read: PluginDeps['read'], isTcp: boolean): DnsUpstream[] {
   const [, scheme, rest = ''] = /^(?:(\w+):\/\/)?(.*)$/.exec(text) ?? []
   const isPlain = scheme === undefined || scheme === 'dns'
   const protocol = isPlain && !isTcp ? 'udp' : 'tcp'
@@ -180,12 +180,12 @@ class Forwarder {
     this.#health = new UpstreamHealth(settings, deps)
   }
 
-  matches({ name }: Query): boolean {
+  matches({ name }: DnsQuery): boolean {
     const { from, except } = this.#settings
     return isWithin(name, from) && !except.some((zone) => isWithin(name, zone))
   }
 
-  send({ message }: Query): ReplyOrFuture {
+  send({ message }: DnsQuery): ReplyOrFuture {
     const { concurrentMax, limitError, failsFast } = this.#settings
     if (this.#inFlight >= concurrentMax) return replyOf('REFUSED', { error: limitError })
     const all = this.#order()
@@ -202,7 +202,7 @@ class Forwarder {
     return result
   }
 
-  #order(): readonly Upstream[] {
+  #order(): readonly DnsUpstream[] {
     const { upstreams, policy } = this.#settings
     if (upstreams.length < 2 || policy === 'sequential') return upstreams
     const first =
@@ -215,13 +215,13 @@ class Forwarder {
   /**
    * Tries the upstreams in order, each at most twice, until one responds or the deadline passes.
    */
-  #tryUpstreams(question: DnsMessage, order: readonly Upstream[]): Future<Reply> {
+  #tryUpstreams(question: DnsMessage, order: readonly DnsUpstream[]): Future<DnsReply> {
     const { upstreams, failsFast, failoverCodes } = this.#settings
-    const result = new Future<Reply>()
+    const result = new Future<DnsReply>()
     const deadline = this.#deps.monotonic() + forwardTimeout
     const attempts = [...order, ...order]
     const next = (index: number) => {
-      const server = attempts[index] as Upstream
+      const server = attempts[index] as DnsUpstream
       this.#deps.exchange(server, question).onDone((answer) => {
         if (typeof answer !== 'string') {
           if (failoverCodes.includes(answer.code) && index + 1 < order.length) next(index + 1)

@@ -1,5 +1,5 @@
 import type { DnsRecord } from '../../../userland/dns/message'
-import type { Directive, Statement } from '../corefile'
+import type { CorefileDirective, CorefileLine } from '../corefile'
 import {
   authoritative,
   fallsThrough,
@@ -55,7 +55,7 @@ export const hosts: Plugin = (lines, { keys, deps }, next) => {
   }
 }
 
-function optionsOf({ block }: Directive) {
+function optionsOf({ block }: CorefileDirective) {
   let [ttl, hasReverse] = [3_600, true]
   let fallthroughZones: readonly string[] | undefined
   const inlineLines: string[] = []
@@ -74,7 +74,7 @@ function optionsOf({ block }: Directive) {
   return { ttl, hasReverse, fallthroughZones, inlineLines }
 }
 
-function ttlOf({ args, last }: Statement): number {
+function ttlOf({ args, last }: CorefileLine): number {
   const [text] = args
   if (text === undefined) throwParseError(last, 'ttl needs a time in second')
   const ttl = Number(text)

@@ -5,7 +5,7 @@ import {
 } from '../../../api/machinery/selectors'
 import type { DnsRecord } from '../../../userland/dns/message'
 import type { ClusterRecords } from '../cluster-records'
-import type { Directive } from '../corefile'
+import type { CorefileDirective } from '../corefile'
 import {
   afterReply,
   authoritative,
@@ -13,7 +13,7 @@ import {
   type Handler,
   onlyDirective,
   type Plugin,
-  type Query,
+  type DnsQuery,
   type ReplyOrFuture,
   replyOf,
   unknownProperty,
@@ -50,7 +50,7 @@ export const kubernetes: Plugin = (lines, { keys, deps, lookup }, next) => {
   }
 }
 
-function settingsOf(line: Directive, keys: readonly ZoneKey[]): Settings {
+function settingsOf(line: CorefileDirective, keys: readonly ZoneKey[]): Settings {
   const zones = zonesOf(line.args, keys)
   const primary = zones.find((zone) => !isReverse(zone))
   if (primary === undefined) throw new CorefileError('non-reverse zone name must be used')
@@ -128,7 +128,7 @@ class Backend {
     this.#names = new ClusterNames(settings, cluster)
   }
 
-  answer(query: Query, zone: string, next: Handler): ReplyOrFuture {
+  answer(query: DnsQuery, zone: string, next: Handler): ReplyOrFuture {
     const { name, type } = query
     const { fallthroughZones } = this.#settings
     if (type === 'AXFR') return replyOf('REFUSED')
@@ -145,7 +145,7 @@ class Backend {
     )
   }
 
-  #records(query: Query, zone: string, found: readonly NameResult[], depth: number): ReplyOrFuture {
+  #records(query: DnsQuery, zone: string, found: readonly NameResult[], depth: number): ReplyOrFuture {
     const { name, type } = query
     const { ttl } = this.#settings
     const record = (kind: string, data: string, owner = name): DnsRecord => ({
@@ -174,7 +174,7 @@ class Backend {
   /**
    * Returns a CNAME record together with the records of its target, as far as the target resolves.
    */
-  #followCname(query: Query, zone: string, cname: DnsRecord, depth: number): ReplyOrFuture {
+  #followCname(query: DnsQuery, zone: string, cname: DnsRecord, depth: number): ReplyOrFuture {
     const target = { ...query, name: cname.data }
     if (!isWithin(cname.data, zone)) {
       const targetReply = this.#lookup({
@@ -193,7 +193,7 @@ class Backend {
   /**
    * Builds one SRV record per host and port, with the hosts' addresses in the additional section.
    */
-  #srvRecords({ name }: Query, found: readonly NameResult[]): ReplyOrFuture {
+  #srvRecords({ name }: DnsQuery, found: readonly NameResult[]): ReplyOrFuture {
     const { ttl } = this.#settings
     const served = found.filter(({ isAlias }) => !isAlias)
     const weight = Math.max(1, Math.floor(100 / Math.max(1, served.length)))

@@ -1,11 +1,11 @@
 import { hasBit, headerBits } from '../../../userland/dns/message'
-import type { Statement } from '../corefile'
+import type { CorefileLine } from '../corefile'
 import { packetOf } from '../packet'
 import {
   afterReply,
   type Plugin,
-  type Query,
-  type Reply,
+  type DnsQuery,
+  type DnsReply,
   unknownProperty,
   wrongArgCount,
 } from '../plugin'
@@ -67,7 +67,7 @@ export const log: Plugin = (lines, { deps }, next) => {
   }
 }
 
-function classesOf(option: Statement): readonly string[] {
+function classesOf(option: CorefileLine): readonly string[] {
   if (option.name !== 'class') unknownProperty(option)
   if (option.args.length === 0) wrongArgCount(option)
   const unknown = option.args.find((word) => !classes.test(word))
@@ -75,12 +75,12 @@ function classesOf(option: Statement): readonly string[] {
   return option.args
 }
 
-function classOf({ code, answers }: Reply): string {
+function classOf({ code, answers }: DnsReply): string {
   if (code === 'NXDOMAIN' || (code === 'NOERROR' && answers.length === 0)) return 'denial'
   return code === 'NOERROR' ? 'success' : 'error'
 }
 
-function formatLine(format: string, query: Query, reply: Reply, duration: number): string {
+function formatLine(format: string, query: DnsQuery, reply: DnsReply, duration: number): string {
   const { message, protocol } = query
   const answer = packetOf(query, reply)
   const flags = (Object.keys(headerBits) as (keyof typeof headerBits)[]).filter((bit) =>

@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { newDnsQuery } from '../../../userland/dns/message'
-import { onlyDirective, type Plugin, type Reply, wrongArgCount } from '../plugin'
+import { onlyDirective, type Plugin, type DnsReply, wrongArgCount } from '../plugin'
 
 /** How many times the server may see its own probe query before it reports a loop. */
 const seenMax = 2
@@ -46,7 +46,7 @@ export const loop: Plugin = (lines, { keys, deps, lookup, onStart }, next) => {
         `plugin/loop: Loop ${connection} detected for zone "${zone}", ${help}. Query: "HINFO ${probeName}"`,
       )
       // CoreDNS is exiting, so the loop detection query never gets a response.
-      return new Future<Reply>()
+      return new Future<DnsReply>()
     }
     return next(query)
   }

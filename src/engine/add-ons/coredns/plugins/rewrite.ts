@@ -1,13 +1,13 @@
 import { Expression } from '../../../std/regex/expression'
 import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
-import type { Directive } from '../corefile'
-import { afterReply, type Plugin, type Query, type Reply, replyOf } from '../plugin'
+import type { CorefileDirective } from '../corefile'
+import { afterReply, type Plugin, type DnsQuery, type DnsReply, replyOf } from '../plugin'
 import { CorefileError } from '../tokens'
 import { toFqdn } from '../zones'
 
 type NameRewrite = (name: string) => string | undefined
-type Restore = (reply: Reply) => Reply
+type Restore = (reply: DnsReply) => DnsReply
 
 interface Rule {
   readonly isLast: boolean
@@ -15,7 +15,7 @@ interface Rule {
    * Returns the rewritten query and the function to apply to its reply. Undefined if the rule
    * doesn't match.
    */
-  apply(query: Query): { readonly query: Query; readonly restore: Restore } | undefined
+  apply(query: DnsQuery): { readonly query: DnsQuery; readonly restore: Restore } | undefined
 }
 
 const regexMax = 10_000
@@ -47,7 +47,7 @@ export const rewrite: Plugin = (lines, _, next) => {
   }
 }
 
-function parseRule({ args, block }: Directive): Rule {
+function parseRule({ args, block }: CorefileDirective): Rule {
   const tokens = [...args, ...block.flatMap((line) => [line.name, ...line.args])]
   const [first = '', ...others] = tokens
   const hasMode = /^(continue|stop)$/i.test(first)
@@ -237,7 +237,7 @@ function codeRule(tokens: readonly string[]): Rule['apply'] {
   const change = changeOf(kind.toLowerCase() as Kind, name, name)
   return (query) => {
     if (change(query.name) === undefined) return undefined
-    const restore = (reply: Reply) =>
+    const restore = (reply: DnsReply) =>
       reply.code === from
         ? replyOf(to as ResponseCode, { ...reply, code: to as ResponseCode })
         : reply
@@ -245,7 +245,7 @@ function codeRule(tokens: readonly string[]): Rule['apply'] {
   }
 }
 
-const mapRecords = (reply: Reply, change: RecordRule): Reply => ({
+const mapRecords = (reply: DnsReply, change: RecordRule): DnsReply => ({
   ...reply,
   answers: reply.answers.map(change),
   additional: reply.additional.map(change),

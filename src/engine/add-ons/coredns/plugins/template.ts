@@ -1,15 +1,15 @@
 import type { Captures, Expression } from '../../../std/regex/expression'
 import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
-import type { Directive } from '../corefile'
+import type { CorefileDirective } from '../corefile'
 import {
   afterReply,
   authoritative,
   fallsThrough,
   type Handler,
   type Plugin,
-  type Query,
-  type Reply,
+  type DnsQuery,
+  type DnsReply,
   type ReplyOrFuture,
   replyOf,
   wrongArgCount,
@@ -45,7 +45,7 @@ export const template: Plugin = (lines, { keys, lookup }, next) =>
   }, next)
 
 /** Appends the addresses of a CNAME's target, which a stub resolver doesn't look up itself. */
-function resolveAlias(reply: Reply, query: Query, lookup: Handler): ReplyOrFuture {
+function resolveAlias(reply: DnsReply, query: DnsQuery, lookup: Handler): ReplyOrFuture {
   const name = reply.answers.find(({ type }) => type === 'CNAME')?.data
   if (name === undefined || (query.type !== 'A' && query.type !== 'AAAA')) return reply
   const target = lookup({ ...query, name, message: { ...query.message, name } })
@@ -55,7 +55,7 @@ function resolveAlias(reply: Reply, query: Query, lookup: Handler): ReplyOrFutur
   }))
 }
 
-function parseTemplate(line: Directive, keys: readonly ZoneKey[]): Template {
+function parseTemplate(line: CorefileDirective, keys: readonly ZoneKey[]): Template {
   const [kind, type, ...zones] = line.args
   if (kind === undefined || type === undefined) wrongArgCount(line)
   if (!/^(IN|CH|HS|ANY)$/i.test(kind as string))
@@ -98,7 +98,7 @@ function parseTemplate(line: Directive, keys: readonly ZoneKey[]): Template {
 /**
  * Answers a query from a template. Undefined if the query should go to the next template or plugin.
  */
-function answerOf(template: Template, query: Query): Reply | undefined {
+function answerOf(template: Template, query: DnsQuery): DnsReply | undefined {
   const { type, zones, patterns, sections, code, fallthroughZones } = template
   const zone = zoneOf(query.name, zones)
   if (zone === undefined || (type !== 'ANY' && type !== query.type)) return undefined
@@ -122,7 +122,7 @@ function answerOf(template: Template, query: Query): Reply | undefined {
 }
 
 interface Values {
-  readonly query: Query
+  readonly query: DnsQuery
   readonly zone: string
   readonly match: Captures | undefined
 }

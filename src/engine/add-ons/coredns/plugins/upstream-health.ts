@@ -1,7 +1,7 @@
 // The health checks of the `forward` plugin: `Proxy.Healthcheck` in CoreDNS's `plugin/pkg/proxy`.
 import type { Micros } from '../../../sim/time'
 import { newDnsQuery } from '../../../userland/dns/message'
-import type { PluginDeps, Upstream } from '../plugin'
+import type { PluginDeps, DnsUpstream } from '../plugin'
 
 export interface HealthSettings {
   /** How many checks in a row may fail before an upstream is down. 0 disables the checks. */
@@ -23,7 +23,7 @@ export class UpstreamHealth {
   readonly #settings: HealthSettings
   readonly #deps: PluginDeps
   /** The upstreams that have failed since their last successful check. */
-  readonly #failing = new Map<Upstream, State>()
+  readonly #failing = new Map<DnsUpstream, State>()
 
   constructor(settings: HealthSettings, deps: PluginDeps) {
     this.#settings = settings
@@ -31,13 +31,13 @@ export class UpstreamHealth {
   }
 
   /** Whether queries should skip an upstream. Starts its next check if one is due. */
-  isDown(upstream: Upstream): boolean {
+  isDown(upstream: DnsUpstream): boolean {
     if (this.#failing.has(upstream)) this.check(upstream)
     return (this.#failing.get(upstream)?.fails ?? 0) > this.#settings.failsMax
   }
 
   /** Queries an upstream for the root's name servers. Any response counts as healthy. */
-  check(upstream: Upstream): void {
+  check(upstream: DnsUpstream): void {
     const { monotonic, exchange, random } = this.#deps
     const state = this.#failing.get(upstream) ?? { fails: 0, dueAt: 0 }
     if (this.#settings.failsMax === 0 || monotonic() < state.dueAt) return

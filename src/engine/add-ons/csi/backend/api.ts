@@ -17,29 +17,29 @@ export interface NewDisk {
   readonly sourceId: string | undefined
 }
 
-export interface Disk {
+export interface BackendDisk {
   readonly id: string
   readonly sizeBytes: number
   readonly zone: string | undefined
 }
 
-export interface Attachment {
+export interface DiskAttachment {
   readonly id: string
   readonly machine: string
 }
 
 /** The backend's operations. Each is idempotent, and responds when it has completed. */
 export interface DiskOperations {
-  readonly createDisk: { readonly params: NewDisk; readonly result: Disk }
+  readonly createDisk: { readonly params: NewDisk; readonly result: BackendDisk }
   readonly deleteDisk: { readonly params: { readonly id: string }; readonly result: null }
   readonly attachDisk: {
-    readonly params: Attachment
+    readonly params: DiskAttachment
     readonly result: { readonly devicePath: string }
   }
-  readonly detachDisk: { readonly params: Attachment; readonly result: null }
+  readonly detachDisk: { readonly params: DiskAttachment; readonly result: null }
   readonly expandDisk: {
     readonly params: { readonly id: string; readonly sizeBytes: number }
-    readonly result: Disk
+    readonly result: BackendDisk
   }
 }
 

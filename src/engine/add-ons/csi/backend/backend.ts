@@ -7,7 +7,7 @@ import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { BlockDevice } from '../../../userland/files/block-device'
 import { driverFlavorOf } from '../flavors'
-import type { Attachment, Disk, DiskError, DiskRequest, DiskResult, NewDisk } from './api'
+import type { DiskAttachment, BackendDisk, DiskError, DiskRequest, DiskResult, NewDisk } from './api'
 import { cloneDisk } from './clone'
 
 export interface BackendOptions {
@@ -55,7 +55,7 @@ const noDisk = (id: string) => failure('NotFound', `There is no disk "${id}".`)
 const inUse = ({ device }: StoredDisk, { id }: Machine) =>
   failure('VolumeInUse', `The disk "${device.id}" is attached to "${id}".`)
 
-function diskResult({ device: { id, sizeBytes }, zone }: StoredDisk): DiskResult<Disk> {
+function diskResult({ device: { id, sizeBytes }, zone }: StoredDisk): DiskResult<BackendDisk> {
   return { ok: true, value: { id, sizeBytes, zone } }
 }
 
@@ -148,7 +148,7 @@ export class DiskBackend {
     }
   }
 
-  *#create({ name, claim, zone, sizeBytes: requested, sourceId }: NewDisk): Task<DiskResult<Disk>> {
+  *#create({ name, claim, zone, sizeBytes: requested, sourceId }: NewDisk): Task<DiskResult<BackendDisk>> {
     let disk = this.#byName.get(name)
     if (!disk) {
       const sizeBytes = this.#roundUp(requested)
@@ -193,7 +193,7 @@ export class DiskBackend {
     return done
   }
 
-  *#attach({ id, machine: name }: Attachment): Task<DiskResult<{ devicePath: string }>> {
+  *#attach({ id, machine: name }: DiskAttachment): Task<DiskResult<{ devicePath: string }>> {
     for (;;) {
       const disk = this.#disks.get(id)
       if (!disk) return noDisk(id)
@@ -219,7 +219,7 @@ export class DiskBackend {
   }
 
   /** Detaches a disk without the machine's cooperation, even if the machine has it mounted. */
-  *#detach({ id, machine }: Attachment): Task<DiskResult<null>> {
+  *#detach({ id, machine }: DiskAttachment): Task<DiskResult<null>> {
     if (this.#disks.get(id)?.machine?.id !== machine) return done
     const disk = yield* this.#awaitIdle(id)
     if (disk?.machine?.id !== machine) return done
@@ -227,7 +227,7 @@ export class DiskBackend {
     return done
   }
 
-  *#expand(id: string, requested: number): Task<DiskResult<Disk>> {
+  *#expand(id: string, requested: number): Task<DiskResult<BackendDisk>> {
     yield* wait(this.#env.clock.sleep(this.#durationOf('expanding'), 'storage.work'))
     const disk = this.#disks.get(id)
     if (!disk) return noDisk(id)

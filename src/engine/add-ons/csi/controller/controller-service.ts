@@ -5,7 +5,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type {
-  Disk,
+  BackendDisk,
   DiskError,
   DiskOperation,
   DiskOperations,
@@ -64,7 +64,7 @@ export class ControllerService {
     this.#actor = actor
   }
 
-  *createVolume(disk: NewDisk, capabilities: Capabilities): Task<CsiResult<Disk>> {
+  *createVolume(disk: NewDisk, capabilities: Capabilities): Task<CsiResult<BackendDisk>> {
     const [namespace = '', name = ''] = disk.claim.split('/')
     return (
       this.#validate(capabilities) ??
@@ -109,7 +109,7 @@ export class ControllerService {
     })
   }
 
-  controllerExpandVolume(volume: PersistentVolume, sizeBytes: number): Task<CsiResult<Disk>> {
+  controllerExpandVolume(volume: PersistentVolume, sizeBytes: number): Task<CsiResult<BackendDisk>> {
     const params = { id: handleOf(volume), sizeBytes }
     return this.#call('expandDisk', params, {
       object: volumeObject(volume.metadata.name),

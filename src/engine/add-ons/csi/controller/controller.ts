@@ -9,7 +9,7 @@ import { InformerSet } from '../../../client/informer'
 import { candidateIdentity, LeaderElection } from '../../../client/leader-election'
 import { driverWorkloads, storageDriverOf } from '../../../lab/spec/storage-driver'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
-import type { Process, ProcessEnv } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { inClusterClient } from '../../in-cluster/client'
@@ -18,8 +18,8 @@ import type { DriverOptions } from '../options'
 import { Attacher } from './attacher'
 import { type SidecarContext, volumeIndex } from './context'
 import { ControllerService } from './controller-service'
-import { Deleter } from './deleter'
-import { Provisioner } from './provisioner'
+import { DiskDeleter } from './deleter'
+import { DiskProvisioner } from './provisioner'
 import { Resizer } from './resizer'
 
 const leaseName = driverWorkloads.controller
@@ -35,7 +35,7 @@ const electionTimes = {
  * external-attacher and external-resizer as sidecar containers with a Lease each. Here the three
  * share one process, one Lease and one set of informers.
  */
-export class DriverController implements Process {
+export class DriverController implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #options: DriverOptions
@@ -108,10 +108,10 @@ export class DriverController implements Process {
       log: new Logger(env, this.#context, `${role}.go`),
     })
     const provisioning = sidecar('provisioner')
-    const provisioner = new Provisioner(provisioning)
+    const provisioner = new DiskProvisioner(provisioning)
     const controllers = [
       provisioner,
-      new Deleter(provisioning, provisioner.recorder),
+      new DiskDeleter(provisioning, provisioner.recorder),
       new Attacher(sidecar('attacher')),
       new Resizer(sidecar('resizer')),
     ]

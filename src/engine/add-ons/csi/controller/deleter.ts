@@ -34,7 +34,7 @@ function planVolume(volume: PersistentVolume): VolumeAction | undefined {
  * Deletes the disk and the PersistentVolume of a deleted claim, if the reclaim policy is Delete:
  * external-provisioner's `syncVolume`.
  */
-export class Deleter {
+export class DiskDeleter {
   readonly #context: SidecarContext
   readonly #recorder: EventRecorder
   readonly #queue: WorkQueue

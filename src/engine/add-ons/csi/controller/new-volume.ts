@@ -4,7 +4,7 @@ import type { StorageClass } from '../../../api/generated/storage-v1'
 import { formatQuantity, quantityOf } from '../../../api/machinery/quantity'
 import { storageAnnotations } from '../../../api/storage/claims'
 import type { StorageDriver } from '../../../lab/spec/storage-driver'
-import type { Disk } from '../backend/api'
+import type { BackendDisk } from '../backend/api'
 
 /** Keeps a PersistentVolume until its disk is deleted. */
 export const provisionerFinalizer = 'external-provisioner.volume.kubernetes.io/finalizer'
@@ -16,7 +16,7 @@ export const formatBytes = (bytes: number): string => formatQuantity(quantityOf(
 interface NewVolume {
   readonly driver: StorageDriver
   readonly storageClass: StorageClass
-  readonly disk: Disk
+  readonly disk: BackendDisk
   /** Identifies the run of the provisioner that created the disk. */
   readonly provisionerId: string
 }

@@ -9,7 +9,7 @@ import { EventRecorder } from '../../../client/event-recorder'
 import { ignoreNotFound, isAlreadyExists, isNotFound, syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
-import type { Disk } from '../backend/api'
+import type { BackendDisk } from '../backend/api'
 import { retryDelays, type SidecarContext, workerCount } from './context'
 import { cloneSource, needsPopulator, unsupportedFeature } from './data-source'
 import { newVolume, volumeNameOf } from './new-volume'
@@ -20,7 +20,7 @@ const { selectedNode, provisioner, betaProvisioner } = storageAnnotations
 
 /** An attempt to create a disk. A failure has a `ProvisioningState` of the upstream library. */
 type Attempt =
-  | { readonly ok: true; readonly value: Disk }
+  | { readonly ok: true; readonly value: BackendDisk }
   | {
       readonly ok: false
       readonly message: string
@@ -31,7 +31,7 @@ type Attempt =
  * Creates a disk and a PersistentVolume for each claim that the binder has assigned to the driver:
  * external-provisioner's `syncClaim`.
  */
-export class Provisioner {
+export class DiskProvisioner {
   readonly recorder: EventRecorder
   readonly #context: SidecarContext
   readonly #queue: WorkQueue

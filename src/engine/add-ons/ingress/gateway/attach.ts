@@ -11,14 +11,14 @@ import {
   isGatewayReference,
   isGranted,
   parentKey,
-  type Route,
-  type Verdict,
+  type GatewayRoute,
+  type GatewayCondition,
   verdict,
 } from './snapshot'
 
 /** A route attached to a listener, for the hostnames that both of them match. */
-export interface Attachment {
-  readonly route: Route
+export interface RouteAttachment {
+  readonly route: GatewayRoute
   readonly listener: ValidatedListener
   /** The intersection of the listener's and the route's hostnames. Empty matches any host. */
   readonly hostnames: readonly string[]
@@ -27,30 +27,30 @@ export interface Attachment {
 export interface ServedGateway {
   readonly gateway: Gateway
   readonly listeners: readonly ValidatedListener[]
-  readonly attachments: readonly Attachment[]
+  readonly attachments: readonly RouteAttachment[]
 }
 
 /** A route's status conditions for one of its `parentRefs`. */
 export interface ParentVerdict {
   readonly parentRef: ParentReference
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly GatewayCondition[]
 }
 
-export interface Plan {
+export interface AttachmentPlan {
   /** The Gateways that this controller serves, by `namespace/name`. */
   readonly gateways: ReadonlyMap<string, ServedGateway>
-  readonly parents: ReadonlyMap<Route, readonly ParentVerdict[]>
+  readonly parents: ReadonlyMap<GatewayRoute, readonly ParentVerdict[]>
 }
 
 /** Attaches each route to the listeners that its `parentRefs` select and that allow it. */
-export function planOf(snapshot: GatewaySnapshot): Plan {
-  const attachments = new Map<string, Attachment[]>()
+export function planOf(snapshot: GatewaySnapshot): AttachmentPlan {
+  const attachments = new Map<string, RouteAttachment[]>()
   const listeners = new Map<string, readonly ValidatedListener[]>()
   for (const gateway of snapshot.gateways) {
     attachments.set(keyOf(gateway), [])
     listeners.set(keyOf(gateway), validateListeners(gateway, snapshot))
   }
-  const parents = new Map<Route, readonly ParentVerdict[]>()
+  const parents = new Map<GatewayRoute, readonly ParentVerdict[]>()
   for (const route of snapshot.routes) {
     const resolved = resolvedRefs(route, snapshot)
     const verdicts = (route.object.spec.parentRefs ?? []).flatMap((parentRef): ParentVerdict[] => {
@@ -74,12 +74,12 @@ export function planOf(snapshot: GatewaySnapshot): Plan {
 }
 
 function attach(
-  route: Route,
+  route: GatewayRoute,
   { sectionName, port }: ParentReference,
   gateway: string,
   all: readonly ValidatedListener[],
   snapshot: GatewaySnapshot,
-): readonly Attachment[] | Verdict {
+): readonly RouteAttachment[] | GatewayCondition {
   const reject = (reason: string, message: string) => verdict('Accepted', false, reason, message)
   const selected = all.filter(
     ({ listener }) =>
@@ -92,7 +92,7 @@ function attach(
   if (allowing.length === 0) {
     return reject('NotAllowedByListeners', 'Route is not allowed by any listener')
   }
-  const found = allowing.flatMap((listener): Attachment[] => {
+  const found = allowing.flatMap((listener): RouteAttachment[] => {
     const hostnames = intersectHostnames(
       listener.listener.hostname,
       route.object.spec.hostnames ?? [],
@@ -106,7 +106,7 @@ function attach(
 
 function allows(
   { listener, kinds }: ValidatedListener,
-  { kind, object }: Route,
+  { kind, object }: GatewayRoute,
   gateway: string,
   { labelsOf }: GatewaySnapshot,
 ): boolean {
@@ -144,7 +144,7 @@ export function hostnameCovers(pattern: string, host: string): boolean {
  * Computes a route's `ResolvedRefs` condition: whether every backend Service exists and the route
  * may refer to it.
  */
-function resolvedRefs(route: Route, snapshot: GatewaySnapshot): Verdict {
+function resolvedRefs(route: GatewayRoute, snapshot: GatewaySnapshot): GatewayCondition {
   const backends = route.rules.flatMap(({ backendRefs = [] }) => backendRefs)
   const gap = extensionGap(route)
   if (gap) return verdict('ResolvedRefs', false, 'InvalidKind', gap.notice)
@@ -165,10 +165,10 @@ function resolvedRefs(route: Route, snapshot: GatewaySnapshot): Verdict {
  * reference is valid.
  */
 export function validateBackendRef(
-  { kind: from, object }: Route,
+  { kind: from, object }: GatewayRoute,
   { group = '', kind = 'Service', name, namespace, port }: HTTPBackendRef,
   snapshot: GatewaySnapshot,
-): Verdict | undefined {
+): GatewayCondition | undefined {
   const routeNamespace = object.metadata.namespace ?? ''
   const key = `${namespace ?? routeNamespace}/${name}`
   const reject = (reason: string, message: string) =>
@@ -186,13 +186,13 @@ export function validateBackendRef(
   return hasPort ? undefined : reject('BackendNotFound', `Service ${key} has no port ${port}`)
 }
 
-const filtersOf = ({ rules }: Route) =>
+const filtersOf = ({ rules }: GatewayRoute) =>
   [...rules, ...rules.flatMap(({ backendRefs = [] }) => backendRefs)].flatMap(
     (owner) => owner.filters ?? [],
   )
 
 /** Returns the gap for a route's first `ExtensionRef` filter. Undefined if it has none. */
-export function extensionGap(route: Route): Gap | undefined {
+export function extensionGap(route: GatewayRoute): Gap | undefined {
   const kind = filtersOf(route).find(({ extensionRef }) => extensionRef)?.extensionRef?.kind
   if (kind === undefined) return undefined
   return refusedGap('field', kind, `Kubarium doesn't simulate filters of the kind ${kind}`)

@@ -6,9 +6,9 @@ import { matchesHost, verifyCertificate } from '../../../api/pki/verify'
 import type { Micros } from '../../../sim/time'
 import { compareText } from '../../../std/go-text'
 import type { HttpResponse } from '../../../userland/net/network'
-import type { Plan } from './attach'
+import type { AttachmentPlan } from './attach'
 import type { BackendTls } from './snapshot'
-import { type GatewaySnapshot, type Route, type Verdict, verdict } from './snapshot'
+import { type GatewaySnapshot, type GatewayRoute, type GatewayCondition, verdict } from './snapshot'
 
 /** Returns the `ca.crt` of a ConfigMap or a Secret. */
 type ReadCa = (kind: 'ConfigMap' | 'Secret', key: string) => string | undefined
@@ -51,7 +51,7 @@ function acceptance(
   { spec }: BackendTLSPolicy,
   roots: readonly Certificate[],
   winner: BackendTls | undefined,
-): Verdict {
+): GatewayCondition {
   const reject = (reason: string, message: string) => verdict('Accepted', false, reason, message)
   const wellKnown = spec.validation.wellKnownCACertificates
   if (winner)
@@ -64,7 +64,7 @@ function acceptance(
 
 /** Returns the policies that select a backend. The first one applies. */
 export function policiesFor(
-  route: Route,
+  route: GatewayRoute,
   backend: HTTPBackendRef,
   snapshot: GatewaySnapshot,
 ): readonly BackendTls[] {
@@ -76,8 +76,8 @@ export function policiesFor(
 }
 
 /** Returns the Gateways with a route to a backend that the policy selects. */
-export function ancestorsOf(tls: BackendTls, plan: Plan, snapshot: GatewaySnapshot): Gateway[] {
-  const isAffected = (route: Route) =>
+export function ancestorsOf(tls: BackendTls, plan: AttachmentPlan, snapshot: GatewaySnapshot): Gateway[] {
+  const isAffected = (route: GatewayRoute) =>
     route.rules
       .flatMap(({ backendRefs = [] }) => backendRefs)
       .some((backend) => policiesFor(route, backend, snapshot).includes(tls))

@@ -25,7 +25,7 @@ import type { Result } from '../../../client/request'
 import { isRefused } from '../../../client/result'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import { recordComponentGap } from '../../../sim/notices'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { compareText } from '../../../std/go-text'
@@ -86,7 +86,7 @@ export function gatewayController(server: string, context: PodProgramContext): P
   return (env) => new GatewayController(env, context, server)
 }
 
-class GatewayController implements Process {
+class GatewayController implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #pool: Cidr | undefined

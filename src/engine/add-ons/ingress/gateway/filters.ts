@@ -8,15 +8,15 @@ import type {
 } from '../../../api/generated/gateway-v1'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
-import type { Candidate } from './match'
+import type { RouteCandidate } from './match'
 
-export type Headers = { readonly [name: string]: string }
+export type HeaderMap = { readonly [name: string]: string }
 
 /**
  * Applies a header modifier: `set`, then `add`, then `remove`. New request header names are
  * lowercased; response header names keep their case.
  */
-function applyHeaderFilter(headers: Headers, filter: HTTPHeaderFilter, isRequest: boolean) {
+function applyHeaderFilter(headers: HeaderMap, filter: HTTPHeaderFilter, isRequest: boolean) {
   const changed = new Map(Object.entries(headers))
   const existingName = (name: string) =>
     [...changed.keys()].find((key) => key.toLowerCase() === name.toLowerCase())
@@ -45,13 +45,13 @@ function applyPathModifier(
   return (joined.startsWith('/') ? joined : `/${joined}`) + queryString
 }
 
-const prefixOf = ({ match }: Candidate) => match.path?.value ?? '/'
+const prefixOf = ({ match }: RouteCandidate) => match.path?.value ?? '/'
 const defaultPorts: { readonly [scheme: string]: number } = { http: 80, https: 443 }
 
 export function redirectResponse(
   filter: HTTPRequestRedirectFilter,
   request: HttpRequest,
-  candidate: Candidate,
+  candidate: RouteCandidate,
   listener: { readonly port: number; readonly isSecure: boolean },
 ): HttpResponse {
   const currentScheme = listener.isSecure ? 'https' : 'http'
@@ -71,7 +71,7 @@ export function redirectResponse(
 export function applyRequestFilters(
   request: HttpRequest,
   filters: readonly HTTPRouteFilter[],
-  candidate: Candidate,
+  candidate: RouteCandidate,
 ): HttpRequest {
   let { headers, path } = request
   for (const { requestHeaderModifier, urlRewrite } of filters) {
@@ -85,15 +85,15 @@ export function applyRequestFilters(
 
 /** Applies the `ResponseHeaderModifier` filters to the headers of a response. */
 export function applyResponseFilters(
-  headers: Headers,
+  headers: HeaderMap,
   filters: readonly HTTPRouteFilter[],
-): Headers {
+): HeaderMap {
   return filters
     .flatMap(({ responseHeaderModifier }) => responseHeaderModifier ?? [])
     .reduce((current, filter) => applyHeaderFilter(current, filter, false), headers)
 }
 
-export function corsHeaders(cors: HTTPCORSFilter, { headers, method }: HttpRequest): Headers {
+export function corsHeaders(cors: HTTPCORSFilter, { headers, method }: HttpRequest): HeaderMap {
   const { origin = '' } = headers
   const { allowOrigins = [], allowMethods = [], allowHeaders = [], exposeHeaders = [] } = cors
   const isAllowedOrigin = allowOrigins.some((item) => {

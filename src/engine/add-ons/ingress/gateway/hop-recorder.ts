@@ -2,8 +2,8 @@ import type { HopSink } from '../../../lab/traffic/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
 import { hostnameCovers, planOf } from './attach'
-import type { Candidate } from './match'
-import { type GatewaySnapshot, parentKey, type Verdict } from './snapshot'
+import type { RouteCandidate } from './match'
+import { type GatewaySnapshot, parentKey, type GatewayCondition } from './snapshot'
 
 /**
  * Records a Gateway's routing decisions in a request trace. It explains failures from the
@@ -29,7 +29,7 @@ export class GatewayHopRecorder extends HopRecorder {
    * the backend is invalid.
    */
   recordMatch(
-    { route, match, hostname }: Candidate,
+    { route, match, hostname }: RouteCandidate,
     service: string | undefined,
     { response, reason }: { readonly response?: HttpResponse; readonly reason?: string } = {},
   ): void {
@@ -82,7 +82,7 @@ export class GatewayHopRecorder extends HopRecorder {
  * Returns the message of the first false `Accepted` or `ResolvedRefs` condition, or undefined if
  * there is none.
  */
-function failureMessage(verdicts: readonly Verdict[]): string | undefined {
+function failureMessage(verdicts: readonly GatewayCondition[]): string | undefined {
   const relevant = verdicts.filter(({ type }) => /^(Accepted|ResolvedRefs)$/.test(type))
   return relevant.find(({ status }) => status === 'False')?.message
 }

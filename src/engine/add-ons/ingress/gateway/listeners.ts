@@ -1,14 +1,14 @@
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { Gateway, Listener, RouteGroupKind } from '../../../api/generated/gateway-v1'
 import type { Certificate } from '../../../api/pki/certificate'
-import { type GatewaySnapshot, isGranted, type Verdict, verdict } from './snapshot'
+import { type GatewaySnapshot, isGranted, type GatewayCondition, verdict } from './snapshot'
 
 /** A Gateway's listener with the results of its validation. */
 export interface ValidatedListener {
   readonly listener: Listener
   readonly kinds: readonly RouteGroupKind[]
   readonly certificates: readonly Certificate[]
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly GatewayCondition[]
   /** Whether the listener is valid and serves requests. */
   readonly isProgrammed: boolean
 }
@@ -79,7 +79,7 @@ function certificatesOf(
   { protocol, tls }: Listener,
   { metadata }: Gateway,
   snapshot: GatewaySnapshot,
-): { readonly certificates: readonly Certificate[]; readonly error?: Verdict } {
+): { readonly certificates: readonly Certificate[]; readonly error?: GatewayCondition } {
   if (protocol !== 'HTTPS') return { certificates: [] }
   const certificates: Certificate[] = []
   const gatewayNamespace = metadata.namespace ?? ''

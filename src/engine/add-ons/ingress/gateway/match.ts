@@ -4,13 +4,13 @@ import { Expression } from '../../../std/regex/expression'
 import { pathOf, queryOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
-import { type Attachment, hostnameCovers, type ServedGateway } from './attach'
+import { type RouteAttachment, hostnameCovers, type ServedGateway } from './attach'
 import type { ValidatedListener } from './listeners'
-import type { Route } from './snapshot'
+import type { GatewayRoute } from './snapshot'
 
 /** One entry of a route rule's `matches`, for one hostname. */
-export interface Candidate {
-  readonly route: Route
+export interface RouteCandidate {
+  readonly route: GatewayRoute
   readonly rule: HTTPRouteRule
   readonly match: HTTPRouteMatch
   /** The hostname that the request must match. Empty matches any host. */
@@ -20,7 +20,7 @@ export interface Candidate {
 /** A listener with the matches of all its attached routes, in order of precedence. */
 export interface ListenerRoutes {
   readonly listener: ValidatedListener
-  readonly candidates: readonly Candidate[]
+  readonly candidates: readonly RouteCandidate[]
 }
 
 const matchAll: HTTPRouteMatch = { path: { type: 'PathPrefix', value: '/' } }
@@ -37,7 +37,7 @@ export function listenerRoutesOf({
     })
 }
 
-function candidatesOf({ route, hostnames }: Attachment): Candidate[] {
+function candidatesOf({ route, hostnames }: RouteAttachment): RouteCandidate[] {
   const hosts = hostnames.length > 0 ? hostnames : ['']
   return hosts.flatMap((hostname) =>
     route.rules.flatMap((rule) =>
@@ -57,7 +57,7 @@ const pathRanks = ['Exact', 'RegularExpression', 'PathPrefix']
  * Orders matches by hostname, path, method, number of headers and number of query parameters. Ties
  * go to the older route, and then by route name.
  */
-function byPrecedence(a: Candidate, b: Candidate): number {
+function byPrecedence(a: RouteCandidate, b: RouteCandidate): number {
   const keys = [a, b].map(({ hostname, match, route }) => {
     const { path, method, headers = [], queryParams = [] } = match
     const { creationTimestamp = '', namespace, name } = route.object.metadata
@@ -119,7 +119,7 @@ export function isMisdirected(
 export function findMatch(
   { candidates }: ListenerRoutes,
   request: HttpRequest,
-): Candidate | undefined {
+): RouteCandidate | undefined {
   const host = hostOf(request.headers.host)
   const path = pathOf(request)
   const query = queryOf({ ...request, headers: {}, body: '' })

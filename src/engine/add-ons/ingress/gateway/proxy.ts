@@ -10,17 +10,17 @@ import type { Future, Task } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import { parseGoDuration } from '../../../std/go-duration'
 import { accessTime, httpTime } from '../../../userland/images/servers/times'
-import type { HttpRequest, HttpResponse, Network } from '../../../userland/net/network'
-import { type Endpoint, readyEndpoints } from '../endpoints'
+import type { HttpRequest, HttpResponse, SocketNetwork } from '../../../userland/net/network'
+import { type ProxyEndpoint, readyEndpoints } from '../endpoints'
 import { forward, forwardableHeaders } from '../forward'
-import type { Backend } from '../hop-recorder'
+import type { HopBackend } from '../hop-recorder'
 import { hostOf, matchesHostname } from '../host-names'
 import { validateBackendRef } from './attach'
 import { handshakeError, policiesFor } from './backend-tls'
 import { applyRequestFilters, applyResponseFilters, corsHeaders, redirectResponse } from './filters'
 import { GatewayHopRecorder } from './hop-recorder'
 import {
-  type Candidate,
+  type RouteCandidate,
   findMatch,
   isMisdirected,
   type ListenerRoutes,
@@ -30,7 +30,7 @@ import type { BackendTls, GatewaySnapshot } from './snapshot'
 
 export interface GatewayProxyDeps {
   readonly env: ProcessEnv
-  readonly network: Network
+  readonly network: SocketNetwork
   /** The proxy's own pod, as `namespace/name`. */
   readonly pod: string
   print(line: string): void
@@ -154,7 +154,7 @@ export class GatewayProxy {
   }
 
   *#applyRule(
-    candidate: Candidate,
+    candidate: RouteCandidate,
     { request, from }: GatewayRequest,
     context: RequestContext,
   ): Task<HttpResponse> {
@@ -212,7 +212,7 @@ export class GatewayProxy {
   }
 
   *#forwardWithRetries(
-    backend: Backend & { readonly tls: BackendTls | undefined },
+    backend: HopBackend & { readonly tls: BackendTls | undefined },
     request: HttpRequest,
     read: Micros,
     { triedEndpoints, recorder }: RequestContext,
@@ -221,7 +221,7 @@ export class GatewayProxy {
     const { network, env } = this.#deps
     const timeouts = { connect: Math.min(connectTimeout, read), read }
     for (let count = 0; ; count++) {
-      const endpoint = endpoints[count % endpoints.length] as Endpoint
+      const endpoint = endpoints[count % endpoints.length] as ProxyEndpoint
       triedEndpoints.push(withPort(endpoint.host, endpoint.port))
       const traced = recorder
         ? { ...request, trace: recorder.recordAttempt(backend, endpoint) }
@@ -245,7 +245,7 @@ export class GatewayProxy {
     }
   }
 
-  #tlsOf({ route }: Candidate, backend: HTTPBackendRef): BackendTls | undefined {
+  #tlsOf({ route }: RouteCandidate, backend: HTTPBackendRef): BackendTls | undefined {
     return this.snapshot && policiesFor(route, backend, this.snapshot)[0]
   }
 
@@ -264,7 +264,7 @@ export class GatewayProxy {
    * Returns a backend's ready endpoints, rotated for round-robin. Undefined if the reference is
    * invalid.
    */
-  #endpointsOf({ route }: Candidate, backend: HTTPBackendRef): readonly Endpoint[] | undefined {
+  #endpointsOf({ route }: RouteCandidate, backend: HTTPBackendRef): readonly ProxyEndpoint[] | undefined {
     const { snapshot } = this
     if (!snapshot || validateBackendRef(route, backend, snapshot)) return undefined
     const key = `${backend.namespace ?? route.object.metadata.namespace}/${backend.name}`
@@ -283,7 +283,7 @@ export class GatewayProxy {
    * Sends a copy of the request to the backends of `RequestMirror` filters, and ignores their
    * responses.
    */
-  #mirror(filters: readonly HTTPRouteFilter[], request: HttpRequest, candidate: Candidate): void {
+  #mirror(filters: readonly HTTPRouteFilter[], request: HttpRequest, candidate: RouteCandidate): void {
     for (const { requestMirror } of filters) {
       if (!requestMirror) continue
       const { backendRef, percent = 100, fraction } = requestMirror

@@ -17,7 +17,7 @@ import type { ServiceLookup } from '../endpoints'
  * An HTTPRoute or a GRPCRoute. The method matches of a GRPCRoute are converted to HTTP path
  * matches.
  */
-export interface Route {
+export interface GatewayRoute {
   readonly kind: 'HTTPRoute' | 'GRPCRoute'
   readonly object: HTTPRoute | GRPCRoute
   readonly rules: readonly HTTPRouteRule[]
@@ -27,7 +27,7 @@ export interface Route {
 export interface GatewaySnapshot extends ServiceLookup {
   /** The Gateways whose GatewayClass belongs to this controller. */
   readonly gateways: readonly Gateway[]
-  readonly routes: readonly Route[]
+  readonly routes: readonly GatewayRoute[]
   readonly grants: readonly ReferenceGrant[]
   readonly backendTls: readonly BackendTls[]
   labelsOf(namespace: string): { readonly [key: string]: string } | undefined
@@ -42,13 +42,13 @@ export interface GatewaySnapshot extends ServiceLookup {
  * A status condition without `lastTransitionTime` and `observedGeneration`, which are added when
  * the status is written.
  */
-export type Verdict = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>
+export type GatewayCondition = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>
 
-export function verdict(type: string, isTrue: boolean, reason: string, message: string): Verdict {
+export function verdict(type: string, isTrue: boolean, reason: string, message: string): GatewayCondition {
   return { type, status: isTrue ? 'True' : 'False', reason, message }
 }
 
-export function routeOf(object: HTTPRoute | GRPCRoute): Route {
+export function routeOf(object: HTTPRoute | GRPCRoute): GatewayRoute {
   if (object.kind !== 'GRPCRoute') {
     return { kind: 'HTTPRoute', object, rules: (object as HTTPRoute).spec.rules ?? [] }
   }
@@ -84,7 +84,7 @@ function pathOfMethod({ service, method, type = 'Exact' }: MethodMatch): HTTPRou
   return { type: 'RegularExpression', value: `^/${one ?? '[^/]+'}/${other ?? '[^/]+'}$` }
 }
 
-export interface Reference {
+export interface GatewayReference {
   readonly group?: string
   readonly kind?: string
   readonly namespace?: string
@@ -98,7 +98,7 @@ export interface Reference {
 export function isGranted(
   { grants }: GatewaySnapshot,
   from: { readonly kind: string; readonly namespace: string },
-  to: Reference,
+  to: GatewayReference,
 ): boolean {
   const { namespace = from.namespace } = to
   if (namespace === from.namespace) return true
@@ -134,5 +134,5 @@ export interface BackendTls {
   readonly targets: readonly string[]
   /** The trusted CAs. `System` gives none, because no public CA signs a simulated certificate. */
   readonly roots: readonly Certificate[]
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly GatewayCondition[]
 }

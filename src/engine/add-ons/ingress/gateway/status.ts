@@ -12,11 +12,11 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
 import type { ParentVerdict, ServedGateway } from './attach'
 import type { BackendTls } from './snapshot'
-import { type Route, type Verdict, verdict } from './snapshot'
+import { type GatewayRoute, type GatewayCondition, verdict } from './snapshot'
 
 export const controllerName = 'kubarium/gateway-controller'
 
-export interface StatusContext {
+export interface GatewayStatusContext {
   /** The current time in RFC 3339 format, for `lastTransitionTime`. */
   readonly now: string
 }
@@ -26,10 +26,10 @@ export interface StatusContext {
  * it keeps `lastTransitionTime` while a condition's status is unchanged.
  */
 function conditionsOf(
-  verdicts: readonly Verdict[],
+  verdicts: readonly GatewayCondition[],
   old: readonly Condition[] | undefined,
   observedGeneration: number | undefined,
-  { now }: StatusContext,
+  { now }: GatewayStatusContext,
 ): readonly Condition[] {
   return verdicts.map((verdict): Condition => {
     const before = old?.find(({ type }) => type === verdict.type)
@@ -49,7 +49,7 @@ function withStatusIfChanged<T extends KubeObject & { readonly status?: unknown 
 
 export function classWithStatus(
   gatewayClass: GatewayClass,
-  context: StatusContext,
+  context: GatewayStatusContext,
 ): GatewayClass | undefined {
   const accepted = verdict('Accepted', true, 'Accepted', 'GatewayClass is accepted')
   const { conditions } = gatewayClass.status ?? {}
@@ -60,15 +60,15 @@ export function classWithStatus(
 export interface AddressStatus {
   readonly addresses: readonly GatewayStatusAddress[]
   /** The false `Programmed` condition, if the Gateway has no address or not the requested one. */
-  readonly error?: Verdict
+  readonly error?: GatewayCondition
   /** The false `Accepted` condition, if the Gateway requests an unsupported type of address. */
-  readonly rejection?: Verdict
+  readonly rejection?: GatewayCondition
 }
 
 export function gatewayWithStatus(
   { gateway, listeners, attachments }: ServedGateway,
   { addresses, error, rejection }: AddressStatus,
-  context: StatusContext,
+  context: GatewayStatusContext,
 ): Gateway | undefined {
   const { status, metadata } = gateway
   const isValid = listeners.some(({ isProgrammed }) => isProgrammed)
@@ -109,10 +109,10 @@ export function gatewayWithStatus(
  * controllers preserved. Undefined if nothing changes.
  */
 export function routeWithStatus(
-  { object }: Route,
+  { object }: GatewayRoute,
   parents: readonly ParentVerdict[],
-  context: StatusContext,
-): Route['object'] | undefined {
+  context: GatewayStatusContext,
+): GatewayRoute['object'] | undefined {
   const before = object.status?.parents ?? []
   const others = before.filter((status) => status.controllerName !== controllerName)
   const ownEntries = parents.map(({ parentRef, verdicts }): RouteParentStatus => {
@@ -137,7 +137,7 @@ const ancestorsMax = 16
 export function policyWithStatus(
   { policy, verdicts }: BackendTls,
   gateways: readonly Gateway[],
-  context: StatusContext,
+  context: GatewayStatusContext,
 ): BackendTLSPolicy | undefined {
   const before = policy.status?.ancestors ?? []
   const others = before.filter((status) => status.controllerName !== controllerName)

@@ -1,7 +1,7 @@
 import { hash32, type Random } from '../../../sim/random'
 import { Expression } from '../../../std/regex/expression'
 import type { HttpRequest } from '../../../userland/net/network'
-import type { Endpoint } from '../endpoints'
+import type { ProxyEndpoint } from '../endpoints'
 import type { NginxRequest } from './forwarded'
 import type { Upstream, Upstreams } from './upstreams'
 import { cookiesOf, expandVariables } from './variables'
@@ -10,7 +10,7 @@ import { cookiesOf, expandVariables } from './variables'
 export interface BalancerChoice {
   readonly upstream: Upstream
   /** The endpoints in the order to try them: the chosen endpoint first, then the fallbacks. */
-  readonly endpoints: readonly Endpoint[]
+  readonly endpoints: readonly ProxyEndpoint[]
   /** The value of a new affinity cookie. Undefined if no cookie has to be set. */
   readonly cookie?: string
 }
@@ -19,7 +19,7 @@ export interface BalancerChoice {
  * ingress-nginx's `balancer.lua`: round-robin over endpoints, canary routing, consistent hashing,
  * and cookie-based session affinity.
  */
-export class Balancer {
+export class RoundRobin {
   readonly #random: Random
   /** The round-robin counter of each upstream. */
   readonly #roundRobin = new Map<string, number>()
@@ -62,7 +62,7 @@ export class Balancer {
     }
   }
 
-  #rotateEndpoints({ name, endpoints }: Upstream): readonly Endpoint[] {
+  #rotateEndpoints({ name, endpoints }: Upstream): readonly ProxyEndpoint[] {
     const turn = (this.#roundRobin.get(name) ?? this.#random.below(endpoints.length || 1)) + 1
     this.#roundRobin.set(name, turn)
     const first = turn % (endpoints.length || 1)
@@ -109,7 +109,7 @@ function upstreamHash({ name }: Pick<Upstream, 'name'>): string {
  * Orders endpoints by rendezvous hashing, so that a session key keeps its endpoint when other
  * endpoints are added or removed.
  */
-function orderBySessionKey(endpoints: readonly Endpoint[], key: string): readonly Endpoint[] {
-  const weightOf = ({ host, port }: Endpoint) => hash32(`${key}/${host}:${port}`)
+function orderBySessionKey(endpoints: readonly ProxyEndpoint[], key: string): readonly ProxyEndpoint[] {
+  const weightOf = ({ host, port }: ProxyEndpoint) => hash32(`${key}/${host}:${port}`)
   return [...endpoints].sort((a, b) => weightOf(b) - weightOf(a))
 }

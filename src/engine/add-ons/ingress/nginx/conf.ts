@@ -6,7 +6,7 @@ import {
   defaultUpstreamName,
   type Location,
   type NginxConfig,
-  type Server,
+  type VirtualHost,
 } from './config'
 
 /**
@@ -50,7 +50,7 @@ ${[...blocks, ...redirects].join('\n')}}
 `
 }
 
-function renderServer(server: Server, names: readonly (readonly [string, Server])[]): string {
+function renderServer(server: VirtualHost, names: readonly (readonly [string, VirtualHost])[]): string {
   const { host, locations, certificate } = server
   const listenSuffix = host === defaultServerName ? ' default_server' : ''
   const text = locations.map((location) => renderLocation(location)).join('\n')

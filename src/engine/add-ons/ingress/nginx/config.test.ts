@@ -6,7 +6,7 @@ import { subjectFor } from '../../../api/pki/name'
 import { selfSignedCertificate } from '../../../api/pki/self-signed'
 import { randomStream } from '../../../sim/random'
 import type { HttpRequest } from '../../../userland/net/network'
-import { Balancer } from './balance'
+import { RoundRobin } from './balance'
 import { buildNginxConfig, fakeCertificate, type IngressSnapshot } from './config'
 import { forwardedHeaders, withClient } from './forwarded'
 import { guard } from './guards'
@@ -239,7 +239,7 @@ describe('a canary', () => {
       { name: 'main', rules: ['a.com/ p tea'] },
       { name: 'canary', rules: ['a.com/ p next'], annotations: { canary: 'true', ...canary } },
     )
-    const balancer = new Balancer(randomStream(1, 'test'))
+    const balancer = new RoundRobin(randomStream(1, 'test'))
     const primary = config.upstreams.get('shop-tea-80')!
     const chosen = Array.from({ length: 1_000 }, () =>
       balancer.choose(config.upstreams, primary, incomingOf(request('a.com/', headers)), 0),
@@ -265,7 +265,7 @@ describe('a canary', () => {
 
 it('sends a client with an affinity cookie to the same pod', () => {
   const at = configFor({ name: 'a', rules: ['a.com/ p tea'], annotations: { affinity: 'cookie' } })
-  const balancer = new Balancer(randomStream(1, 'test'))
+  const balancer = new RoundRobin(randomStream(1, 'test'))
   const primary = at.upstreams.get('shop-tea-80')!
   const choose = (cookie: string) =>
     balancer.choose(at.upstreams, primary, incomingOf(request('a.com/', { cookie })), 1)
@@ -279,7 +279,7 @@ it('sends a client with an affinity cookie to the same pod', () => {
 it('sends requests with the same upstream-hash-by key to the same pod', () => {
   const annotations = { 'upstream-hash-by': '$arg_user' }
   const { upstreams } = configFor({ name: 'a', rules: ['a.com/ p tea'], annotations })
-  const balancer = new Balancer(randomStream(1, 'test'))
+  const balancer = new RoundRobin(randomStream(1, 'test'))
   const podsFor = (pathOf: (index: number) => string) => {
     const choices = Array.from({ length: 20 }, (_, index) => {
       const incoming = incomingOf(request(`a.com${pathOf(index)}`))

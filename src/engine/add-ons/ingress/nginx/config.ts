@@ -7,7 +7,7 @@ import { Pcre } from '../../../userland/images/nginx/pcre'
 import { readyEndpoints, type ServiceLookup } from '../endpoints'
 import { matchesHostname } from '../host-names'
 import type { StringMap } from './annotation-reader'
-import { type Settings, settingsOf } from './settings'
+import { type IngressSettings, settingsOf } from './settings'
 import {
   type ParsedIngress,
   type Upstream,
@@ -25,7 +25,7 @@ export interface Location {
    * a 404.
    */
   readonly upstream: string | undefined
-  readonly settings: Settings
+  readonly settings: IngressSettings
   /** The path as written in the Ingress rule. */
   readonly rulePath: string
   /**
@@ -42,7 +42,7 @@ export interface Location {
   readonly pattern?: Pcre
 }
 
-export interface Server {
+export interface VirtualHost {
   readonly host: string
   /** The server's locations, longest path first. */
   readonly locations: readonly Location[]
@@ -59,7 +59,7 @@ export interface Server {
 /** nginx's complete configuration: ingress-nginx's `ingress.Configuration`. */
 export interface NginxConfig {
   /** The servers by host. A wildcard is keyed as `*.example.com`, and the default server as `_`. */
-  readonly servers: ReadonlyMap<string, Server>
+  readonly servers: ReadonlyMap<string, VirtualHost>
   readonly upstreams: Upstreams
   /** The redirects from the `from-to-www-redirect` annotation, from source host to target host. */
   readonly wwwRedirects: ReadonlyMap<string, string>
@@ -100,7 +100,7 @@ export const fakeCertificate: Certificate = selfSignedCertificate(
   ['ingress.local'],
 )
 
-type ServerTls = Pick<Server, 'certificate' | 'isFake' | 'secret'>
+type ServerTls = Pick<VirtualHost, 'certificate' | 'isFake' | 'secret'>
 
 interface ServerDraft {
   readonly host: string
@@ -124,7 +124,7 @@ export function buildNginxConfig(snapshot: IngressSnapshot): NginxConfig {
   )
   for (const rules of all) addLocations(rules, drafts, upstreams)
   for (const rules of all) if (rules.settings.canary) mergeCanary(rules, drafts, upstreams)
-  const servers = new Map<string, Server>()
+  const servers = new Map<string, VirtualHost>()
   const wwwRedirects = new Map<string, string>()
   for (const [host, draft] of drafts) {
     const locations = finalizeLocations(

@@ -11,7 +11,7 @@ import { LeaderElection } from '../../../client/leader-election'
 import type { Reflector } from '../../../client/reflector'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import { recordComponentGap } from '../../../sim/notices'
-import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
@@ -74,7 +74,7 @@ export function ingressNginx(server: string, context: PodProgramContext): Proces
   return (env) => new IngressNginx(env, context, server)
 }
 
-class IngressNginx implements Process {
+class IngressNginx implements MachineProcess {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #flags: Flags

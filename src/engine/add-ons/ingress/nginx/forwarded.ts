@@ -5,14 +5,14 @@ import type { HttpRequest } from '../../../userland/net/network'
 import { isTrue, parseRanges, type StringMap, splitList } from './annotation-reader'
 
 /** A request as it arrived at one of nginx's ports. */
-export interface Connection {
+export interface IncomingRequest {
   readonly request: HttpRequest
   readonly from: string
   readonly isSecure: boolean
 }
 
 /** A request with its client's properties, which a trusted proxy in front of nginx may have set. */
-export interface NginxRequest extends Connection {
+export interface NginxRequest extends IncomingRequest {
   /** nginx's `$remote_addr`. */
   readonly client: string
   readonly scheme: string
@@ -29,7 +29,7 @@ export function isInRanges(ranges: readonly Cidr[], ip: string): boolean {
 }
 
 /** Adds the client's properties. `options` is the data of the controller's ConfigMap. */
-export function withClient(connection: Connection, options: StringMap): NginxRequest {
+export function withClient(connection: IncomingRequest, options: StringMap): NginxRequest {
   const { request, from, isSecure } = connection
   const usesHeaders = isTrue(options['use-forwarded-headers'])
   const trusted = usesHeaders ? request.headers : {}

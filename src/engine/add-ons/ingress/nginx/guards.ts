@@ -4,7 +4,7 @@ import { verifyPassword } from '../../../userland/codecs/apr1'
 import { nginxPage } from '../../../userland/images/nginx/pages'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { isInRanges, type NginxRequest } from './forwarded'
-import type { BasicAuth, Cors, Settings } from './settings'
+import type { BasicAuth, Cors, IngressSettings } from './settings'
 import { expandVariables } from './variables'
 
 export const statusPage = (
@@ -27,7 +27,7 @@ const redirectPage = (status: number, location: string) =>
 const httpRedirectCode = 308
 
 export interface GuardContext {
-  readonly settings: Settings
+  readonly settings: IngressSettings
   /** Whether the host has TLS configured, even if only with the fake certificate. */
   readonly hasTls: boolean
   /** Whether the location's upstream has no endpoints. */

@@ -1,7 +1,7 @@
 import type { HopSink } from '../../../lab/traffic/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
-import { defaultServerName, type Location, type Server } from './config'
+import { defaultServerName, type Location, type VirtualHost } from './config'
 import type { IgnoredIngress } from './ignored-ingress'
 import type { Upstream } from './upstreams'
 
@@ -25,7 +25,7 @@ export class NginxHopRecorder extends HopRecorder {
     this.#options = options
   }
 
-  recordCertificate({ host, isFake, secret }: Server): void {
+  recordCertificate({ host, isFake, secret }: VirtualHost): void {
     if (isFake) this.recordMissingCertificate(host, secret)
   }
 
@@ -34,7 +34,7 @@ export class NginxHopRecorder extends HopRecorder {
    * proxying.
    */
   recordLocation(
-    server: Server,
+    server: VirtualHost,
     location: Location,
     upstream?: Upstream,
     response?: HttpResponse,
@@ -60,7 +60,7 @@ export class NginxHopRecorder extends HopRecorder {
     })
   }
 
-  #recordNotFound(server: Server): void {
+  #recordNotFound(server: VirtualHost): void {
     const ignored = this.#options.findIgnoredIngress(this.target)
     if (!ignored) {
       this.recordRule({

@@ -7,22 +7,22 @@ import { accessTime, httpTime, slashTime } from '../../../userland/images/server
 import type {
   HttpRequest,
   HttpResponse,
-  Network,
+  SocketNetwork,
   NetworkError,
 } from '../../../userland/net/network'
-import type { Endpoint } from '../endpoints'
+import type { ProxyEndpoint } from '../endpoints'
 import { type ForwardResult, forward, forwardableHeaders } from '../forward'
 import { hostOf, lookupByHost } from '../host-names'
-import { Balancer, type BalancerChoice } from './balance'
+import { RoundRobin, type BalancerChoice } from './balance'
 import {
   defaultServerName,
   defaultUpstreamName,
   type Location,
   type NginxConfig,
-  type Server,
+  type VirtualHost,
 } from './config'
 import {
-  type Connection,
+  type IncomingRequest,
   forwardedHeaders,
   isInRanges,
   type NginxRequest,
@@ -32,11 +32,11 @@ import { corsHeaders, credentialsOf, guard, plainHttpPage, statusPage } from './
 import { NginxHopRecorder, type NginxRecorderOptions } from './hop-recorder'
 import { type LimitKey, RateLimiter } from './rate-limit'
 import { rewritePath, routeOf } from './route'
-import type { Affinity, BasicAuth, Settings } from './settings'
+import type { Affinity, BasicAuth, IngressSettings } from './settings'
 
 export interface NginxDeps {
   readonly env: ProcessEnv
-  readonly network: Network
+  readonly network: SocketNetwork
   print(line: string): void
   users(auth: BasicAuth): readonly string[] | undefined
   /** The options for recording nginx's routing decisions in request traces. */
@@ -80,17 +80,17 @@ const upstreamErrors: { readonly [fault in NetworkError]: readonly [string, numb
 export class Nginx {
   config: NginxConfig
   readonly #deps: NginxDeps
-  readonly #balancer: Balancer
+  readonly #balancer: RoundRobin
   readonly #limiter = new RateLimiter()
   #served = 0
 
   constructor(deps: NginxDeps, config: NginxConfig) {
     this.#deps = deps
     this.config = config
-    this.#balancer = new Balancer(deps.env.random)
+    this.#balancer = new RoundRobin(deps.env.random)
   }
 
-  handle(connection: Connection): Future<HttpResponse> {
+  handle(connection: IncomingRequest): Future<HttpResponse> {
     return this.#deps.env.spawn(this.#handle(withClient(connection, this.config.options)))
   }
 
@@ -198,7 +198,7 @@ export class Nginx {
     const { network, env } = this.#deps
     const triesMax = Math.min(settings.triesMax || endpoints.length, triesLimit)
     for (let count = 0; ; count++) {
-      const endpoint = endpoints[count % endpoints.length] as Endpoint
+      const endpoint = endpoints[count % endpoints.length] as ProxyEndpoint
       attempts.endpoints.push(withPort(endpoint.host, endpoint.port))
       const traced = recorder
         ? { ...request, trace: recorder.recordAttempt(upstream, endpoint) }
@@ -245,7 +245,7 @@ export class Nginx {
 
   #finishResponse(
     { request, isSecure }: NginxRequest,
-    { cors }: Settings,
+    { cors }: IngressSettings,
     response: HttpResponse,
   ): HttpResponse {
     const { status, headers = {}, body } = response
@@ -300,7 +300,7 @@ export class Nginx {
   #logError(
     context: RequestContext,
     text: string,
-    to: Endpoint | undefined,
+    to: ProxyEndpoint | undefined,
     level = 'error',
   ): void {
     const { incoming, number, host, location } = context
@@ -320,7 +320,7 @@ export class Nginx {
 
 interface RequestContext {
   readonly incoming: NginxRequest
-  readonly server: Server
+  readonly server: VirtualHost
   readonly recorder?: NginxHopRecorder
   readonly location: Location
   /** The `server_name` of the server that handles the request. */

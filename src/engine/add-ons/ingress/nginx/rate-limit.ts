@@ -3,7 +3,7 @@ import { type Micros, minutes, seconds } from '../../../sim/time'
 import type { Limits } from './settings'
 
 /** A request that exceeds a limit: the module that refused it, and the line for the error log. */
-export interface LimitError {
+export interface RateLimitError {
   readonly module: 'req' | 'conn'
   readonly message: string
 }
@@ -33,7 +33,7 @@ export class RateLimiter {
    * Admits a request, or returns the limit that it exceeds. The caller passes each admitted request
    * to `release` when it ends.
    */
-  admit({ zone, client }: LimitKey, limits: Limits, now: Micros): LimitError | undefined {
+  admit({ zone, client }: LimitKey, limits: Limits, now: Micros): RateLimitError | undefined {
     const rates = [
       { name: `${zone}_rps`, count: limits.perSecond, period: seconds(1) },
       { name: `${zone}_rpm`, count: limits.perMinute, period: minutes(1) },

@@ -3,10 +3,10 @@ import { MatchLimitError, Pcre } from '../../../userland/images/nginx/pcre'
 import { pathOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
 import { hostOf, lookupByHost } from '../host-names'
-import { defaultServerName, type Location, type NginxConfig, type Server } from './config'
+import { defaultServerName, type Location, type NginxConfig, type VirtualHost } from './config'
 
 interface Route {
-  readonly server: Server
+  readonly server: VirtualHost
   readonly location: Location
   /**
    * The error that prevented matching a location, in which case `location` is the root. Undefined
@@ -24,7 +24,7 @@ interface Route {
 export function routeOf(config: NginxConfig, request: HttpRequest): Route {
   const host = hostOf(request.headers.host)
   const server = (lookupByHost(config.servers, host) ??
-    config.servers.get(defaultServerName)) as Server
+    config.servers.get(defaultServerName)) as VirtualHost
   try {
     const path = uriOf(request)
     const location = locationFor(server, path)
@@ -52,7 +52,7 @@ function uriOf(request: HttpRequest): string {
   )
 }
 
-function locationFor({ locations }: Server, path: string): Location {
+function locationFor({ locations }: VirtualHost, path: string): Location {
   const root = locations.at(-1) as Location
   if (root.pattern) return locations.find(({ pattern }) => pattern?.exec(path)) ?? root
   const exact = locations.find((location) => location.isExact && location.path === path)

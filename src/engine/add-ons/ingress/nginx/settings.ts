@@ -62,7 +62,7 @@ export interface Limits {
 }
 
 /** The settings from an Ingress's annotations, with defaults for those that are not set. */
-export interface Settings {
+export interface IngressSettings {
   readonly rewriteTarget: string
   readonly useRegex: boolean
   readonly sslRedirect: boolean
@@ -120,7 +120,7 @@ const defaultCorsHeaders =
 const protocolPattern = /^(HTTP|HTTPS|AUTO_HTTP|GRPC|GRPCS|FCGI)$/i
 const pathPattern = /^[\w.~/:$-]*$/
 
-export function settingsOf(source: Source): Settings {
+export function settingsOf(source: Source): IngressSettings {
   const { namespace = '', annotations = {}, options = {} } = source
   const read = new AnnotationReader(annotations, options)
   const allowed = read.ranges(

@@ -1,8 +1,8 @@
 import type { Service } from '../../../api/generated/core-v1'
 import type { Ingress, IngressBackend } from '../../../api/generated/networking-v1'
 import { matchesBackendPort } from '../../../api/networking/ingress-port'
-import { type Endpoint, readyEndpoints, type ServiceLookup } from '../endpoints'
-import type { Affinity, Canary, Settings } from './settings'
+import { type ProxyEndpoint, readyEndpoints, type ServiceLookup } from '../endpoints'
+import type { Affinity, Canary, IngressSettings } from './settings'
 
 /** An nginx upstream: one port of a Service, with its endpoints. */
 export interface Upstream {
@@ -12,7 +12,7 @@ export interface Upstream {
   readonly service: string
   /** The port's name or number, as written in the Ingress rule. */
   readonly port: string
-  readonly endpoints: readonly Endpoint[]
+  readonly endpoints: readonly ProxyEndpoint[]
   /**
    * Why the backend is invalid: the Service doesn't exist, or has no such port. Undefined if it is
    * valid.
@@ -35,7 +35,7 @@ export type Upstreams = Map<string, Upstream>
 /** An Ingress with its parsed annotations. */
 export interface ParsedIngress {
   readonly ingress: Ingress
-  readonly settings: Settings
+  readonly settings: IngressSettings
 }
 
 type ServiceBackend = NonNullable<IngressBackend['service']>
@@ -96,7 +96,7 @@ function endpointsOf(
   namespace: string,
   { name, port }: ServiceBackend,
   usesServiceAddress: boolean,
-): readonly Endpoint[] {
+): readonly ProxyEndpoint[] {
   const key = `${namespace}/${name}`
   const service = backends.service(key)
   const backendPort = String(port?.name || port?.number || '')

@@ -1,6 +1,6 @@
 // The warnings that ingress-nginx's `getBackendServers` logs at each sync. They explain a 503 or the
 // fake certificate.
-import type { IngressSnapshot, NginxConfig, Server } from './config'
+import type { IngressSnapshot, NginxConfig, VirtualHost } from './config'
 import type { Upstream } from './upstreams'
 
 /** A log line, with its place in ingress-nginx's source. */
@@ -26,7 +26,7 @@ function upstreamWarnings(
   return [['controller.go:1241', `Service "${service}" does not have any active Endpoint.`]]
 }
 
-function tlsWarnings({ host, secret }: Server, snapshot: IngressSnapshot): Warning[] {
+function tlsWarnings({ host, secret }: VirtualHost, snapshot: IngressSnapshot): Warning[] {
   if (secret === undefined) return []
   const certificate = snapshot.certificate(secret)
   if (!certificate) {

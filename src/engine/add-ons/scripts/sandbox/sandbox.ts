@@ -11,13 +11,13 @@ export interface SandboxOptions {
 }
 
 /** Why a sandbox can't go on. */
-export type Fault = 'fuel' | 'memory' | 'stack' | 'abort'
+export type SandboxFault = 'fuel' | 'memory' | 'stack' | 'abort'
 
 /** What the script did in response to one message. */
 export interface Turn {
   readonly sent: readonly string[]
   readonly usedFuel: number
-  readonly fault?: Fault | undefined
+  readonly fault?: SandboxFault | undefined
   /** The script's call stack at the fault. Empty if it is unknown. */
   readonly stack: string
 }
@@ -40,7 +40,7 @@ export class Sandbox {
   /** Room for one pointer, as an argument list or an out parameter. */
   readonly #slot: Pointer
   #sent: string[] = []
-  #fault: Fault | undefined
+  #fault: SandboxFault | undefined
 
   constructor({ seed, nowMs, readModule }: SandboxOptions) {
     const js = instantiate({

@@ -3,7 +3,7 @@
 import type { Variable } from '../../generated/admissionregistration-v1'
 import { AUTHORIZER, RESOURCE_CHECK } from '../library/authorization'
 import { typeOfType } from '../library/library'
-import { compile, type Program } from '../program'
+import { compile, type CelProgram } from '../program'
 import {
   BOOL,
   type CelType,
@@ -96,7 +96,7 @@ export type UsageName = keyof typeof USAGES
 export interface CompiledExpression {
   readonly source: string
   /** The program, or the error that the API server reports. */
-  readonly program: Program | string
+  readonly program: CelProgram | string
 }
 
 export interface InputTypes {
@@ -129,7 +129,7 @@ export class Compiler {
     return compiled
   }
 
-  #compile(source: string, usage: Usage): Program | string {
+  #compile(source: string, usage: Usage): CelProgram | string {
     const program = compile(source, (name) => this.#typeOf(name, usage))
     if (typeof program === 'string') return program
     const { results } = usage

@@ -34,7 +34,7 @@ export interface AdmissionInput {
   readonly isMatching?: true
 }
 
-export type Result =
+export type CelResult =
   | { readonly value: Value; readonly error?: undefined }
   | { readonly value?: undefined; readonly error: string }
 
@@ -42,7 +42,7 @@ export type Result =
 const matchConditionsBudget = 2_500_000
 
 /** Evaluates the expressions of one policy or webhook within one cost budget. */
-export class Evaluator {
+export class PolicyEvaluator {
   readonly #compiler: Compiler
   readonly #input: AdmissionInput
   readonly #context: AdmissionContext
@@ -60,7 +60,7 @@ export class Evaluator {
     return this.#budget < 0
   }
 
-  evaluate(source: string, usage: UsageName): Result {
+  evaluate(source: string, usage: UsageName): CelResult {
     const { program } = this.#compiler.compile(source, usage)
     if (typeof program === 'string') return { error: `compilation error: ${program}` }
     const result = this.#run({ source, program })
@@ -69,7 +69,7 @@ export class Evaluator {
     return { error: `expression '${source}' resulted in error: ${result.error}` }
   }
 
-  #run({ program }: CompiledExpression): Result {
+  #run({ program }: CompiledExpression): CelResult {
     if (typeof program === 'string') return { error: program }
     if (this.isOutOfBudget) return { error: OUT_OF_BUDGET_MESSAGE }
     const result = program.evaluate((name) => {
@@ -122,11 +122,11 @@ const variableDepthMax = 32
 /** The `variables` of a policy. Each is evaluated when an expression first reads it. */
 class LazyVariables extends MapValue {
   readonly #variables: ReadonlyMap<string, CompiledExpression>
-  readonly #run: (variable: CompiledExpression) => Result
-  readonly #results = new Map<Value, Result>()
+  readonly #run: (variable: CompiledExpression) => CelResult
+  readonly #results = new Map<Value, CelResult>()
   #depth = 0
 
-  constructor({ variables }: Compiler, run: (variable: CompiledExpression) => Result) {
+  constructor({ variables }: Compiler, run: (variable: CompiledExpression) => CelResult) {
     super()
     this.#variables = variables
     this.#run = run
@@ -161,7 +161,7 @@ export function matchConditions(
   context: AdmissionContext,
 ): boolean | string {
   if (!owner.matchConditions?.length) return true
-  const evaluator = new Evaluator(owner, { ...input, isMatching: true }, context)
+  const evaluator = new PolicyEvaluator(owner, { ...input, isMatching: true }, context)
   const results = owner.matchConditions.map(({ expression }) =>
     evaluator.evaluate(expression, 'matchCondition'),
   )

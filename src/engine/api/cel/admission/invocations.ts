@@ -8,7 +8,7 @@ import type { KindRef } from '../../kinds/custom-kind'
 import { selectorMatches } from '../../machinery/selectors'
 import type { KubeObject } from '../../object'
 
-export interface Policy extends KubeObject {
+export interface AdmissionPolicy extends KubeObject {
   readonly spec?: {
     readonly paramKind?: ParamKind
     readonly matchConstraints?: MatchResources
@@ -16,7 +16,7 @@ export interface Policy extends KubeObject {
   }
 }
 
-export interface Binding extends KubeObject {
+export interface PolicyBinding extends KubeObject {
   readonly spec?: {
     readonly policyName?: string
     readonly paramRef?: ParamRef
@@ -24,13 +24,13 @@ export interface Binding extends KubeObject {
   }
 }
 
-export interface Configuration<P extends Policy, B extends Binding> {
+export interface PolicyConfiguration<P extends AdmissionPolicy, B extends PolicyBinding> {
   readonly policies: readonly P[]
   readonly bindings: readonly B[]
 }
 
 /** One evaluation of a policy, or the reason why the policy or its binding can't be used. */
-export type Invocation<P, B> = { readonly policy: P } & (
+export type PolicyInvocation<P, B> = { readonly policy: P } & (
   | {
       readonly binding: B
       /** The version of the request's resource that the policy's rules select. */
@@ -42,12 +42,12 @@ export type Invocation<P, B> = { readonly policy: P } & (
   | { readonly binding: B | undefined; readonly error: string }
 )
 
-export function* findInvocations<P extends Policy, B extends Binding>(
-  { policies, bindings }: Configuration<P, B>,
+export function* findInvocations<P extends AdmissionPolicy, B extends PolicyBinding>(
+  { policies, bindings }: PolicyConfiguration<P, B>,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<readonly Invocation<P, B>[]> {
-  const invocations: Invocation<P, B>[] = []
+): Waiting<readonly PolicyInvocation<P, B>[]> {
+  const invocations: PolicyInvocation<P, B>[] = []
   for (const policy of policies) {
     const own = bindings.filter(({ spec }) => spec?.policyName === policy.metadata.name)
     const resource =

@@ -6,20 +6,20 @@ import type { MutatingAdmissionPolicy } from '../../generated/admissionregistrat
 import { type AdmissionAttributes, withObject } from '../../kinds/admission/attributes'
 import {
   type AdmissionContext,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type Waiting,
 } from '../../kinds/admission/context'
 import { convertAttributes } from '../../kinds/admission/matching'
-import { forbid, mutated, type Verdict } from '../../kinds/admission/plugin'
+import { forbid, mutated, type AdmissionVerdict } from '../../kinds/admission/plugin'
 import type { Reinvocation } from '../../kinds/admission/reinvocation'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { type KubeObject, keyOf } from '../../object'
-import { Evaluator, matchConditions } from './evaluator'
-import { type Binding, type Configuration, findInvocations, type Invocation } from './invocations'
+import { PolicyEvaluator, matchConditions } from './evaluator'
+import { type PolicyBinding, type PolicyConfiguration, findInvocations, type PolicyInvocation as Invocation } from './invocations'
 import { applyMutation } from './patches'
 
-type PolicyInvocation = Invocation<MutatingAdmissionPolicy, Binding>
+type PolicyInvocation = Invocation<MutatingAdmissionPolicy, PolicyBinding>
 
 interface Outcome {
   readonly ok: true
@@ -29,12 +29,12 @@ interface Outcome {
 
 /** Runs one pass over the policies that apply. The request must have an object. */
 export function* mutateWithPolicies(
-  policies: Configuration<MutatingAdmissionPolicy, Binding> & {
+  policies: PolicyConfiguration<MutatingAdmissionPolicy, PolicyBinding> & {
     readonly reinvocation: Reinvocation
   },
   initial: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Verdict> {
+): Waiting<AdmissionVerdict> {
   const tracker = policies.reinvocation.trackerOf('MutatingAdmissionPolicy')
   const denials: { readonly message: string; readonly isInvalid: boolean }[] = []
   let object = initial.object as KubeObject
@@ -88,7 +88,7 @@ function* invoke(
   invocation: PolicyInvocation,
   requested: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Outcome | Rejection | undefined> {
+): Waiting<Outcome | AdmissionRejection | undefined> {
   const original = requested.object as KubeObject
   if (invocation.error !== undefined)
     return { ok: true, object: original, errors: [invocation.error] }
@@ -102,7 +102,7 @@ function* invoke(
     return match === false ? undefined : { ok: true, object: original, errors: [match] }
   const errors: string[] = []
   for (const mutation of spec.mutations ?? []) {
-    const evaluator = new Evaluator(spec, { requested, versioned, params }, context)
+    const evaluator = new PolicyEvaluator(spec, { requested, versioned, params }, context)
     const result = applyMutation(mutation, evaluator, versioned)
     if (typeof result === 'string') errors.push(result)
     else if (result.ok) versioned = withObject(versioned, result.object)

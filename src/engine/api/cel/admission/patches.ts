@@ -14,14 +14,14 @@ import type { KubeObject } from '../../object'
 import { applyJsonPatch } from '../../patch/json-patch'
 import { type FieldNode, structOfKind, type TypeNode } from '../../schema/schema'
 import { toJson } from '../json-values'
-import { CostLimitExceeded, Meter } from '../meter'
+import { CostLimitExceeded, CostMeter } from '../meter'
 import { ErrorValue, isList, MapValue, type Value } from '../values'
-import type { Evaluator } from './evaluator'
+import type { PolicyEvaluator } from './evaluator'
 
 /** Returns the mutated object, or an error to which the policy's `failurePolicy` applies. */
 export function applyMutation(
   { applyConfiguration, jsonPatch }: Mutation,
-  evaluator: Evaluator,
+  evaluator: PolicyEvaluator,
   attributes: AdmissionAttributes,
 ): StepResult | string {
   const { value, error } = jsonPatch
@@ -30,7 +30,7 @@ export function applyMutation(
   if (error !== undefined) return error
   let patch: unknown
   try {
-    patch = toJson(value, new Meter())
+    patch = toJson(value, new CostMeter())
   } catch (thrown) {
     if (thrown instanceof ErrorValue || thrown instanceof CostLimitExceeded) return thrown.message
     throw thrown

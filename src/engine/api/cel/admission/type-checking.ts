@@ -10,7 +10,7 @@ import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
 import { findResource } from '../../machinery/discovery'
 import type { GroupVersionKind, PropertySchema } from '../../schema/openapi-types'
 import { definition, definitionOfKind } from '../../schema/schema'
-import { type Schema, schemaType } from '../schema-types'
+import { type CelSchema, schemaType } from '../schema-types'
 import { type CelType, DYN } from '../types'
 import { Compiler } from './environment'
 
@@ -91,11 +91,11 @@ function typeOfKind({ group, version, kind }: GroupVersionKind, crds: Crds): Cel
 }
 
 /** Resolves the references in a built-in schema. A type that contains itself ends as an object. */
-function inlineReferences(property: PropertySchema, enclosing: readonly string[] = []): Schema {
+function inlineReferences(property: PropertySchema, enclosing: readonly string[] = []): CelSchema {
   const name = (property.$ref ?? property.allOf?.[0]?.$ref)?.split('/').at(-1)
   if (name && enclosing.includes(name)) return { type: 'object' }
   const schema = name ? (definition(name) ?? {}) : property
-  const inline = (child: PropertySchema): Schema =>
+  const inline = (child: PropertySchema): CelSchema =>
     inlineReferences(child, name ? [...enclosing, name] : enclosing)
   const { type, format, items, additionalProperties } = schema
   const properties = Object.entries((name && definition(name)?.properties) || {})

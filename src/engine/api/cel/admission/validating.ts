@@ -7,19 +7,19 @@ import type {
 import type { AdmissionAttributes } from '../../kinds/admission/attributes'
 import {
   type AdmissionContext,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type Waiting,
 } from '../../kinds/admission/context'
 import { convertAttributes } from '../../kinds/admission/matching'
-import { allowed, forbid, type Verdict } from '../../kinds/admission/plugin'
+import { allowed, forbid, type AdmissionVerdict } from '../../kinds/admission/plugin'
 import type { AdmissionEntry } from '../../request-trace'
 import { OUT_OF_BUDGET_MESSAGE } from '../meter'
 import { usableMessage } from '../program'
-import { type AdmissionInput, Evaluator, matchConditions } from './evaluator'
-import { type Configuration, findInvocations, type Invocation } from './invocations'
+import { type AdmissionInput, PolicyEvaluator, matchConditions } from './evaluator'
+import { type PolicyConfiguration, findInvocations, type PolicyInvocation } from './invocations'
 
-type Policies = Configuration<ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding>
+type Policies = PolicyConfiguration<ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding>
 
 interface PolicyFailure {
   readonly message: string
@@ -44,8 +44,8 @@ export function* validateWithPolicies(
   configuration: Policies,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Verdict> {
-  let denial: Rejection | undefined
+): Waiting<AdmissionVerdict> {
+  let denial: AdmissionRejection | undefined
   for (const invocation of yield* findInvocations(configuration, attributes, context)) {
     const { policy, binding } = invocation
     const failures = yield* failuresOf(invocation, attributes, context)
@@ -81,7 +81,7 @@ export function* validateWithPolicies(
 
 /** Undefined if a match condition excludes the request. */
 function* failuresOf(
-  invocation: Invocation<ValidatingAdmissionPolicy, unknown>,
+  invocation: PolicyInvocation<ValidatingAdmissionPolicy, unknown>,
   requested: AdmissionAttributes,
   context: AdmissionContext,
 ): Waiting<readonly PolicyFailure[] | undefined> {
@@ -108,7 +108,7 @@ function evaluatePolicy(
   input: AdmissionInput,
   context: AdmissionContext,
 ): readonly PolicyFailure[] {
-  const evaluator = new Evaluator(spec, input, context)
+  const evaluator = new PolicyEvaluator(spec, input, context)
   const failures: PolicyFailure[] = []
   for (const [expressionIndex, validation] of (spec.validations ?? []).entries()) {
     const { expression, message, messageExpression, reason } = validation
@@ -122,7 +122,7 @@ function evaluatePolicy(
       failures.push({ message: usableMessage(computed) ?? fallback, reason, expressionIndex })
     }
   }
-  const annotator = new Evaluator(spec, input, context)
+  const annotator = new PolicyEvaluator(spec, input, context)
   for (const { key, valueExpression } of spec.auditAnnotations ?? []) {
     const { value, error } = annotator.evaluate(valueExpression, 'auditAnnotation')
     const text = typeof value === 'string' && value.trim().slice(0, annotationLengthMax)
@@ -133,7 +133,7 @@ function evaluatePolicy(
   return isOutOfBudget ? [{ message: OUT_OF_BUDGET_MESSAGE, isError: true }] : failures
 }
 
-function deny(attributes: AdmissionAttributes, message: string, reason = 'Invalid'): Rejection {
+function deny(attributes: AdmissionAttributes, message: string, reason = 'Invalid'): AdmissionRejection {
   const { status } = forbid(attributes, message)
   const details = { ...status.details, causes: [{ message }] }
   return reject({ ...status, reason, details, code: CODES.get(reason) ?? 422 })

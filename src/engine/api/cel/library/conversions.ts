@@ -1,6 +1,6 @@
 // CEL's type conversions and optional values: cel-go's `stdlib` and `OptionalTypes`.
 import { bytesOf, textOf } from '../../../std/bytes'
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import {
   Boxed,
   boxBytes,
@@ -96,7 +96,7 @@ export const optionals = (): readonly Overload[] => [
   define('_[?_](map<K,V>, K) optional_type<V>', interpreted),
 ]
 
-function unwrap([list]: readonly [readonly Value[]], meter: Meter): Value {
+function unwrap([list]: readonly [readonly Value[]], meter: CostMeter): Value {
   meter.chargeSteps(list.length)
   return list
     .map((item) => (item instanceof Optional ? item.value : fail('no such overload')))

@@ -2,7 +2,7 @@
 import { bytesOf, textOf } from '../../../std/bytes'
 import { compareText, goQuote } from '../../../std/go-text'
 import { numberIn } from '../comparison'
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import { Boxed, fail, isList, MapValue, runtimeTypeName, typeNameOf, type Value } from '../values'
 import { formatDouble } from './conversions'
 import { formatDuration, formatTimestamp } from './time'
@@ -16,7 +16,7 @@ const CLAUSE = /%(?:\.(\d+))?(.?)/gs
 export const verbsOf = (format: string): readonly string[] =>
   [...format.matchAll(CLAUSE)].filter(([clause]) => clause !== '%%').map((match) => match[2]!)
 
-export function formatString(format: string, args: readonly Value[], meter: Meter): string {
+export function formatString(format: string, args: readonly Value[], meter: CostMeter): string {
   let next = 0
   return format.replace(CLAUSE, (clause, precision = '6', verb: string) => {
     if (clause === '%%') return '%'
@@ -82,7 +82,7 @@ function scientific(value: number, digits: number): string {
   return `${mantissa}×10${exponent[0] === '-' ? '⁻' : ''}${power}`
 }
 
-function asString(value: Value, meter: Meter): string {
+function asString(value: Value, meter: CostMeter): string {
   if (isList(value)) return `[${value.map((item) => asLiteral(item, meter)).join(', ')}]`
   if (value instanceof MapValue) {
     const entry = (key: Value): string =>
@@ -103,7 +103,7 @@ function asString(value: Value, meter: Meter): string {
 }
 
 /** Formats an item of a list or map as a CEL literal. */
-function asLiteral(value: Value, meter: Meter): string {
+function asLiteral(value: Value, meter: CostMeter): string {
   if (typeof value === 'number' && !Number.isFinite(value)) return `"${formatDouble(value)}"`
   const text = typeof value === 'number' ? value.toFixed(6) : asString(value, meter)
   meter.chargeSteps(8 + text.length)

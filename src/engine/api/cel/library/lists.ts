@@ -1,12 +1,12 @@
 // List and set functions: Kubernetes' `library.Lists`, and cel-go's `ext.Lists` and `ext.Sets`.
 import { compare, equals, includes } from '../comparison'
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import { Boxed, boxUint, fail, isList, MapValue, sizeOf, typeNameOf, type Value } from '../values'
 import { COMPARABLE_TYPES, checkInt, checkUint } from './operators'
 import {
   type Costs,
   define,
-  type Operand,
+  type CelOperand,
   type Overload,
   traversal,
   UNKNOWN_SIZE,
@@ -25,7 +25,7 @@ const READS_LIST: Costs = {
 /** The cost of a call that allocates a list. */
 const allocation = (size: number): number => Math.floor(size) + 11
 
-const integerOr = ({ literal }: Operand, fallback: number): number =>
+const integerOr = ({ literal }: CelOperand, fallback: number): number =>
   typeof literal === 'bigint' ? Math.max(0, Number(literal)) : fallback
 
 /** The costs of a function that allocates a list of the estimated size. */
@@ -53,8 +53,8 @@ const SUMS: readonly (readonly [string, Value, (a: never, b: never) => Value])[]
 ]
 
 /** Declares a method that reads all of its receiver, a list. */
-function reader(signature: string, run: (list: List, arg: Value, meter: Meter) => Value): Overload {
-  const read = ([list, arg]: [List, Value], meter: Meter): Value => {
+function reader(signature: string, run: (list: List, arg: Value, meter: CostMeter) => Value): Overload {
+  const read = ([list, arg]: [List, Value], meter: CostMeter): Value => {
     chargeReading(list, meter)
     return run(list, arg, meter)
   }
@@ -148,11 +148,11 @@ export const sets = (): readonly Overload[] => [
   ),
 ]
 
-const containsAll = (list: List, items: List, meter: Meter): boolean =>
+const containsAll = (list: List, items: List, meter: CostMeter): boolean =>
   items.every((item) => includes(list, item, meter))
 
 /** Kubernetes' `traversalCost`. */
-function chargeReading(value: Value, meter: Meter): void {
+function chargeReading(value: Value, meter: CostMeter): void {
   meter.chargeSteps(1)
   if (isList(value)) for (const item of value) chargeReading(item, meter)
   else if (value instanceof MapValue) {
@@ -176,7 +176,7 @@ function sortByKeys(list: List, keys: List): Value {
   return [...keys.keys()].sort((a, b) => compare(keys[a]!, keys[b]!)).map((i) => list[i]!)
 }
 
-function slice([list, start, end]: readonly [List, bigint, bigint], meter: Meter): Value {
+function slice([list, start, end]: readonly [List, bigint, bigint], meter: CostMeter): Value {
   const cannot = (why: string): never => fail(`cannot slice(${start}, ${end}), ${why}`)
   if (start < 0n || end < 0n) return cannot('negative indexes not supported')
   if (start > end) return cannot('start index must be less than or equal to end index')
@@ -185,13 +185,13 @@ function slice([list, start, end]: readonly [List, bigint, bigint], meter: Meter
   return list.slice(Number(start), Number(end))
 }
 
-function range([count]: readonly [bigint], meter: Meter): Value {
+function range([count]: readonly [bigint], meter: CostMeter): Value {
   const length = Math.max(0, Number(count))
   meter.charge(allocation(length))
   return Array.from({ length }, (_, i) => BigInt(i))
 }
 
-function flatten(list: List, depth: bigint, meter: Meter): List {
+function flatten(list: List, depth: bigint, meter: CostMeter): List {
   if (depth < 0n) return fail('level must be non-negative')
   const flat: Value[] = []
   const add = (items: List, levels: number): void => {

@@ -1,6 +1,6 @@
 // CEL's operators and `size`: cel-go's `stdlib`.
 import { compare, equals, includes, unorderedLists } from '../comparison'
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import {
   boxBytes,
   boxUint,
@@ -119,7 +119,7 @@ export const operators = (): readonly Overload[] => [
 ]
 
 /** CEL's `size`, which counts a string's code points. */
-function size(value: Value, meter: Meter): bigint {
+function size(value: Value, meter: CostMeter): bigint {
   if (typeof value !== 'string') return BigInt(sizeOf(value))
   meter.chargeSteps(value.length >> 6)
   if (!/[\ud800-\udbff]/.test(value)) return BigInt(value.length)
@@ -140,7 +140,7 @@ function insert(map: MapValue, key: Value, value: Value): Value {
 /**
  * Concatenates lists. A set gains only new items, and a map list replaces items with equal keys.
  */
-function concatenate(a: readonly Value[], b: readonly Value[], meter: Meter): Value {
+function concatenate(a: readonly Value[], b: readonly Value[], meter: CostMeter): Value {
   meter.chargeSteps(a.length + b.length)
   const keys = unorderedLists.get(a)
   if (!keys) return a.concat(b)

@@ -1,11 +1,11 @@
 // How the libraries declare a function: cel-go's `decls.OverloadDecl`, with its binding and cost.
 import type { Bytes } from '../../../std/bytes'
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import { type CelType, DYN, isTypeVariable } from '../types'
 import { type Boxed, isList, type MapValue, type Optional, typeNameOf, type Value } from '../values'
 
 /** What the cost estimator knows about an operand. */
-export interface Operand {
+export interface CelOperand {
   readonly type: CelType
   /** The largest size that the operand can have. */
   readonly size: number
@@ -22,9 +22,9 @@ export interface Costs {
   /** The cost of a call, from the sizes of its operands. Undefined if the cost is 1. */
   readonly cost?: (a: number, b: number) => number
   /** The estimated cost. Undefined if it is `cost` for the operands' largest sizes. */
-  readonly estimate?: (a: Operand, b: Operand, c?: Operand) => number
+  readonly estimate?: (a: CelOperand, b: CelOperand, c?: CelOperand) => number
   /** The largest size of the result. Undefined if the estimator doesn't know it. */
-  readonly resultSize?: (a: Operand, b: Operand, c?: Operand) => number
+  readonly resultSize?: (a: CelOperand, b: CelOperand, c?: CelOperand) => number
 }
 
 export interface Overload extends Costs {
@@ -33,7 +33,7 @@ export interface Overload extends Costs {
   /** The parameter types, the receiver first. */
   readonly params: readonly CelType[]
   readonly result: CelType
-  run(args: readonly Value[], meter: Meter): Value
+  run(args: readonly Value[], meter: CostMeter): Value
 }
 
 /** The cost of reading `size` characters: cel-go's `StringTraversalCostFactor`. */
@@ -84,7 +84,7 @@ type Arguments<Signature> = Signature extends `(${infer Receiver}) ${infer Rest}
  */
 export function define<const Signature extends string>(
   signature: Signature,
-  run: (args: Arguments<Signature>, meter: Meter) => Value,
+  run: (args: Arguments<Signature>, meter: CostMeter) => Value,
   costs: Costs = {},
 ): Overload {
   const [, receiver, name = '', list = '', result = ''] =

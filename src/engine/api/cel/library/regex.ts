@@ -2,7 +2,7 @@
 import { bytesOf, textOf } from '../../../std/bytes'
 import type { Match } from '../../../std/regex/expression'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import { fail } from '../values'
 import { type Costs, define, type Overload, traversal } from './overload'
 
@@ -31,7 +31,7 @@ const compileSteps = 2
  * Returns a function that searches `bytes`. A short pattern such as `(a{99}){99}` can be a large
  * program, so the meter also counts the matcher's real work.
  */
-function searcher(pattern: string, meter: Meter, errorPrefix = '') {
+function searcher(pattern: string, meter: CostMeter, errorPrefix = '') {
   const regex = compileGoRegexp(pattern)
   if (typeof regex === 'string') {
     meter.chargeSteps(compileSteps * pattern.length)
@@ -45,12 +45,12 @@ function searcher(pattern: string, meter: Meter, errorPrefix = '') {
   }
 }
 
-function matches([text, pattern]: readonly [string, string], meter: Meter): boolean {
+function matches([text, pattern]: readonly [string, string], meter: CostMeter): boolean {
   return searcher(pattern, meter)(bytesOf(text), 0) !== undefined
 }
 
 /** Go's `Regexp.FindAllString`. */
-function findAll(args: readonly [string, string, bigint?], meter: Meter): string[] {
+function findAll(args: readonly [string, string, bigint?], meter: CostMeter): string[] {
   const [text, pattern, limit = -1n] = args
   const search = searcher(pattern, meter, 'Illegal regex: ')
   const bytes = bytesOf(text)

@@ -1,12 +1,12 @@
 // String functions: cel-go's `stdlib` and `ext.Strings`, with Kubernetes' costs. Indexes count code
 // points.
-import type { Meter } from '../meter'
+import type { CostMeter } from '../meter'
 import { fail, type Value } from '../values'
 import { formatString } from './format-string'
 import {
   type Costs,
   define,
-  type Operand,
+  type CelOperand,
   type Overload,
   READS_STRING,
   traversal,
@@ -40,7 +40,7 @@ const SPLITS: Costs = {
     typeof limit?.literal === 'bigint' ? Number(BigInt.asUintN(64, limit.literal)) : text.size,
 }
 
-const joinedSize = (list: Operand, separator?: Operand): number =>
+const joinedSize = (list: CelOperand, separator?: CelOperand): number =>
   list.size * list.itemSize + Math.max(0, list.size - 1) * (separator?.size ?? 0)
 
 const JOINS: Costs = {
@@ -133,7 +133,7 @@ function split(text: string, separator: string, limit: number): string[] {
   return limit === 0 ? [] : [...parts.slice(0, limit - 1), parts.slice(limit - 1).join(separator)]
 }
 
-function replace(args: readonly [string, string, string, bigint?], meter: Meter): string {
+function replace(args: readonly [string, string, string, bigint?], meter: CostMeter): string {
   const [text, old, replacement, count = -1n] = args
   const all = old === '' ? ['', ...text, ''] : text.split(old)
   const replaced = count < 0n ? all.length - 1 : Math.min(Number(count), all.length - 1)
@@ -142,7 +142,7 @@ function replace(args: readonly [string, string, string, bigint?], meter: Meter)
   return [...all.slice(0, replaced), rest].join(replacement)
 }
 
-function join(list: readonly Value[], separator: string, meter: Meter): string {
+function join(list: readonly Value[], separator: string, meter: CostMeter): string {
   let size = Math.max(0, list.length - 1) * separator.length
   for (const item of list) {
     size += typeof item === 'string' ? item.length : fail(`join: invalid input: ${item}`)

@@ -1,22 +1,22 @@
 // Compiles the `x-kubernetes-validations` of one schema node: apiextensions' `cel.Compile`.
 
 import type { ValidationRule } from '../../generated/apiextensions-v1'
-import { compile, type Program } from '../program'
-import { type Schema, type SchemaType, schemaType, withObjectMeta } from '../schema-types'
+import { compile, type CelProgram } from '../program'
+import { type CelSchema, type SchemaType, schemaType, withObjectMeta } from '../schema-types'
 import { optionalOf } from '../types'
 import { rulesOf } from './has-rules'
 
 export interface CompiledRule {
   readonly rule: ValidationRule
   /** The program, or the error that the API server reports. */
-  readonly program: Program | string
+  readonly program: CelProgram | string
   /** Undefined if the rule has no `messageExpression`, or doesn't compile itself. */
-  readonly message: Program | string | undefined
+  readonly message: CelProgram | string | undefined
 }
 
 export interface CompiledNode {
   /** The node's schema, with the metadata fields if it is a resource's root. */
-  readonly schema: Schema
+  readonly schema: CelSchema
   /** The type of `self`. Undefined if CEL can't read the node's values. */
   readonly type: SchemaType | undefined
   readonly rules: readonly CompiledRule[]
@@ -26,9 +26,9 @@ export interface CompiledNode {
  * Compiled rules by the identity of their schema node, for as long as the schema is in use. Without
  * it, every write of a custom object would compile all its rules again.
  */
-const nodeCache = new WeakMap<Schema, CompiledNode>()
+const nodeCache = new WeakMap<CelSchema, CompiledNode>()
 
-export function compileRules(node: Schema, isRoot: boolean): CompiledNode {
+export function compileRules(node: CelSchema, isRoot: boolean): CompiledNode {
   const cached = nodeCache.get(node)
   if (cached) return cached
   const schema = isRoot ? withObjectMeta(node) : node
@@ -41,7 +41,7 @@ export function compileRules(node: Schema, isRoot: boolean): CompiledNode {
 
 function compileRule(rule: ValidationRule, self: SchemaType): CompiledRule {
   const oldSelf = rule.optionalOldSelf ? optionalOf(self) : self
-  const compileSource = (source: string): Program | string =>
+  const compileSource = (source: string): CelProgram | string =>
     compile(source, (name) => (name === 'self' ? self : name === 'oldSelf' ? oldSelf : undefined))
   const failed = (program: string): CompiledRule => ({ rule, program, message: undefined })
   const program = compileSource(rule.rule)

@@ -1,6 +1,6 @@
 import { propertyOf } from '../../custom-resources/schema-parts'
 import { Path } from '../../machinery/field'
-import { type Schema, valuesOf } from '../schema-types'
+import { type CelSchema, valuesOf } from '../schema-types'
 
 const STEP = /\.([^.[\]]+)|\['((?:[^'\\]|\\['\\])*)'\]/y
 
@@ -8,9 +8,9 @@ const STEP = /\.([^.[\]]+)|\['((?:[^'\\]|\\['\\])*)'\]/y
  * Resolves a rule's `fieldPath`, such as `.spec.labels['a.b']`, relative to the rule's schema:
  * apiextensions' `ValidFieldPath`. Undefined if it doesn't lead to a field.
  */
-export function resolveFieldPath(fieldPath: string, root: Schema): Path | undefined {
+export function resolveFieldPath(fieldPath: string, root: CelSchema): Path | undefined {
   let path = Path.root
-  let schema: Schema | undefined = root
+  let schema: CelSchema | undefined = root
   for (STEP.lastIndex = 0; schema && STEP.lastIndex < fieldPath.length;) {
     const match = STEP.exec(fieldPath)
     if (!match) return undefined

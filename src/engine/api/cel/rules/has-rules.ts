@@ -2,18 +2,18 @@
 
 import { itemsOf, schemaOf } from '../../custom-resources/schema-parts'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
-import type { Schema } from '../schema-types'
+import type { CelSchema } from '../schema-types'
 
-export const rulesOf = (schema: Schema): readonly ValidationRule[] =>
+export const rulesOf = (schema: CelSchema): readonly ValidationRule[] =>
   schema['x-kubernetes-validations'] ?? []
 
 /**
  * Whether a schema node or any node below it has rules, by the node's identity, for as long as the
  * schema is in use. It lets validation skip most of an object.
  */
-const hasRulesCache = new WeakMap<Schema, boolean>()
+const hasRulesCache = new WeakMap<CelSchema, boolean>()
 
-export function hasRules(schema: Schema | undefined): schema is Schema {
+export function hasRules(schema: CelSchema | undefined): schema is CelSchema {
   if (!schema) return false
   if (!hasRulesCache.has(schema)) {
     const values = schemaOf(schema.additionalProperties)

@@ -19,8 +19,8 @@ import {
 import type { Activation } from '../interpreter'
 import { fromJson } from '../json-values'
 import { COST_BUDGET, COST_LIMIT_MESSAGE, OUT_OF_BUDGET_MESSAGE } from '../meter'
-import { type Program, usableMessage } from '../program'
-import { type Schema, valuesOf } from '../schema-types'
+import { type CelProgram, usableMessage } from '../program'
+import { type CelSchema, valuesOf } from '../schema-types'
 import { Optional, type Value } from '../values'
 import { type CompiledRule, compileRules } from './compile-rules'
 import { resolveFieldPath } from './field-path'
@@ -37,7 +37,7 @@ export interface RuleResults {
 /** A value of the object. */
 interface Node {
   readonly path: Path
-  readonly schema: Schema
+  readonly schema: CelSchema
   readonly value: unknown
   /** The value in the stored object. Undefined if there is none, or it can't be correlated. */
   readonly old?: unknown
@@ -48,7 +48,7 @@ interface Node {
 }
 
 /** Evaluates all rules of an `openAPIV3Schema`. `old` is undefined for a new object. */
-export function evaluateRules(schema: Schema, value: unknown, old?: unknown): RuleResults {
+export function evaluateRules(schema: CelSchema, value: unknown, old?: unknown): RuleResults {
   const validator = new Validator()
   validator.visit({ path: Path.root, schema, value, old })
   return validator
@@ -56,7 +56,7 @@ export function evaluateRules(schema: Schema, value: unknown, old?: unknown): Ru
 
 /** Evaluates the rules of schema nodes against their defaults, within one cost budget. */
 export function defaultErrors(
-  nodes: readonly { readonly path: Path; readonly schema: Schema }[],
+  nodes: readonly { readonly path: Path; readonly schema: CelSchema }[],
 ): readonly FieldError[] {
   const validator = new Validator()
   for (const { path, schema } of nodes) {
@@ -120,7 +120,7 @@ class Validator implements RuleResults {
   }
 
   #evaluateRule(
-    compiled: CompiledRule & { program: Program },
+    compiled: CompiledRule & { program: CelProgram },
     node: Node,
     activation: Activation,
   ): void {
@@ -165,7 +165,7 @@ class Validator implements RuleResults {
 }
 
 /** Returns a function that finds an item's counterpart in the old list. Only map lists have any. */
-function correlate(schema: Schema, old: unknown): (item: unknown) => unknown {
+function correlate(schema: CelSchema, old: unknown): (item: unknown) => unknown {
   if (schema['x-kubernetes-list-type'] !== 'map' || !Array.isArray(old)) return () => undefined
   const keyOf = (item: unknown): string =>
     goJson(schema['x-kubernetes-list-map-keys']?.map((key) => fieldOf(item, key) ?? null))

@@ -2,31 +2,31 @@ import fs from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import { fieldErrorText, Path } from '../../machinery/field'
-import type { Program } from '../program'
-import type { Schema } from '../schema-types'
+import type { CelProgram } from '../program'
+import type { CelSchema } from '../schema-types'
 import { compileRules } from './compile-rules'
 import { evaluateRules } from './object-rules'
 import { validateSchemaRules } from './schema-rules'
 
-const integer: Schema = { type: 'integer' }
-const text = (maxLength?: number): Schema => ({ type: 'string', ...(maxLength && { maxLength }) })
-const list = (items: Schema, maxItems?: number): Schema => ({
+const integer: CelSchema = { type: 'integer' }
+const text = (maxLength?: number): CelSchema => ({ type: 'string', ...(maxLength && { maxLength }) })
+const list = (items: CelSchema, maxItems?: number): CelSchema => ({
   type: 'array',
   items,
   ...(maxItems && { maxItems }),
 })
-const object = (properties: { [name: string]: Schema }): Schema => ({ type: 'object', properties })
-const named = (properties: { [name: string]: Schema }): Schema => ({
+const object = (properties: { [name: string]: CelSchema }): CelSchema => ({ type: 'object', properties })
+const named = (properties: { [name: string]: CelSchema }): CelSchema => ({
   ...object(properties),
   required: ['name'],
 })
-const ruled = (schema: Schema, ...rules: (ValidationRule | string)[]): Schema => ({
+const ruled = (schema: CelSchema, ...rules: (ValidationRule | string)[]): CelSchema => ({
   ...schema,
   'x-kubernetes-validations': rules.map((rule) => (typeof rule === 'string' ? { rule } : rule)),
 })
 
 describe('when a CRD is written', () => {
-  const errorsOf = (spec: Schema): string[] =>
+  const errorsOf = (spec: CelSchema): string[] =>
     validateSchemaRules(object({ spec }), Path.root).map((error) =>
       fieldErrorText(error).replace(/^properties\[spec\]\.|x-kubernetes-validations/g, ''),
     )
@@ -61,7 +61,7 @@ describe('when a CRD is written', () => {
       false,
     )
     const estimates = rules.map(
-      ({ rule, program }) => `${rule.rule}\t${(program as Program).estimateCost(type!)}`,
+      ({ rule, program }) => `${rule.rule}\t${(program as CelProgram).estimateCost(type!)}`,
     )
     expect(estimates).toEqual(lines)
   })
@@ -81,7 +81,7 @@ describe('when a CRD is written', () => {
   })
 
   const spec = object({ a: text(9) })
-  it.each<[Schema, RegExp]>([
+  it.each<[CelSchema, RegExp]>([
     [
       ruled(spec, 'self.b'),
       /^\[0\]\.rule: .*compilation failed: ERROR: <input>:1:5: undefined field 'b'/,
@@ -115,14 +115,14 @@ describe('when a CRD is written', () => {
 })
 
 describe('when an object is written', () => {
-  const errorsOf = (spec: Schema, value: unknown, old?: unknown): string[] => {
+  const errorsOf = (spec: CelSchema, value: unknown, old?: unknown): string[] => {
     const stored = old === undefined ? undefined : { spec: old }
     const { errors, warnings } = evaluateRules(object({ spec }), { spec: value }, stored)
     return [...errors.map(fieldErrorText), ...warnings.map((warning) => `Warning: ${warning}`)]
   }
-  const set: Schema = { ...list(text()), 'x-kubernetes-list-type': 'set' }
+  const set: CelSchema = { ...list(text()), 'x-kubernetes-list-type': 'set' }
 
-  it.each<[Schema, string, unknown]>([
+  it.each<[CelSchema, string, unknown]>([
     [{ type: 'number' }, 'type(self) == double', 1],
     [{ 'x-kubernetes-int-or-string': true }, "type(self) == string && self == '5%'", '5%'],
     [{ type: 'string', format: 'duration' }, "self == duration('36h')", '1d12h'],
@@ -167,7 +167,7 @@ describe('when an object is written', () => {
   })
 
   it('runs a transition rule only with an old value, which a map list finds by key', () => {
-    const ports: Schema = {
+    const ports: CelSchema = {
       ...list(named({ name: text(), port: ruled(integer, 'self == oldSelf') })),
       'x-kubernetes-list-type': 'map',
       'x-kubernetes-list-map-keys': ['name'],

@@ -6,7 +6,7 @@ import { itemsOf } from '../../custom-resources/schema-parts'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import { checkOptionalOneOf } from '../../kinds/checks'
 import { type FieldError, forbidden, invalid, type Path, required } from '../../machinery/field'
-import { type Schema, type SchemaType, valuesOf } from '../schema-types'
+import { type CelSchema, type SchemaType, valuesOf } from '../schema-types'
 import { type CompiledRule, compileRules } from './compile-rules'
 import { resolveFieldPath } from './field-path'
 import { hasRules, rulesOf } from './has-rules'
@@ -39,11 +39,11 @@ interface Findings {
   readonly errors: FieldError[]
   readonly costs: { readonly path: Path; readonly cost: number }[]
   /** The nodes that have a default, and rules on it or inside it. */
-  readonly defaults: { readonly path: Path; readonly schema: Schema }[]
+  readonly defaults: { readonly path: Path; readonly schema: CelSchema }[]
 }
 
 /** Returns the errors in all rules of an `openAPIV3Schema`, whose own path is `path`. */
-export function validateSchemaRules(schema: Schema, path: Path): readonly FieldError[] {
+export function validateSchemaRules(schema: CelSchema, path: Path): readonly FieldError[] {
   const findings: Findings = { fieldErrors: [], errors: [], costs: [], defaults: [] }
   const root = { path, isRoot: true, cardinality: 1, uncorrelatable: undefined }
   visit(schema, root, findings)
@@ -61,7 +61,7 @@ export function validateSchemaRules(schema: Schema, path: Path): readonly FieldE
   return [...errors, forbidden(path, costMessage(name, total / schemaCostMax))]
 }
 
-function visit(schema: Schema | undefined, at: Location, findings: Findings): void {
+function visit(schema: CelSchema | undefined, at: Location, findings: Findings): void {
   if (!hasRules(schema)) return
   const { path, cardinality } = at
   const inside = (child: Path, count: number | undefined): Location => ({
@@ -87,7 +87,7 @@ function visit(schema: Schema | undefined, at: Location, findings: Findings): vo
   if (schema.default !== undefined) findings.defaults.push({ path, schema })
 }
 
-function checkNode(schema: Schema, at: Location, findings: Findings): void {
+function checkNode(schema: CelSchema, at: Location, findings: Findings): void {
   const path = at.path.child('x-kubernetes-validations')
   for (const [i, rule] of rulesOf(schema).entries()) {
     findings.fieldErrors.push(...checkRuleFields(rule, schema, path.index(i)))
@@ -105,7 +105,7 @@ function checkNode(schema: Schema, at: Location, findings: Findings): void {
   }
 }
 
-function checkRuleFields(rule: ValidationRule, schema: Schema, path: Path): readonly FieldError[] {
+function checkRuleFields(rule: ValidationRule, schema: CelSchema, path: Path): readonly FieldError[] {
   const errors: FieldError[] = []
   const { message = '', messageExpression, reason, fieldPath } = rule
   const hasLineBreak = (text: string): boolean => /[\r\n]/.test(text.trim())

@@ -7,8 +7,8 @@ export type Expr = { readonly at: number } & (
   | { readonly is: 'ident'; readonly name: string }
   | Select
   | Call
-  | { readonly is: 'list'; readonly items: readonly Element[] }
-  | { readonly is: 'map'; readonly entries: readonly (Element & { readonly key: Expr })[] }
+  | { readonly is: 'list'; readonly items: readonly CelElement[] }
+  | { readonly is: 'map'; readonly entries: readonly (CelElement & { readonly key: Expr })[] }
   | { readonly is: 'struct'; readonly name: string; readonly fields: readonly FieldElement[] }
   | Comprehension
   | { readonly is: 'bind'; readonly name: string; readonly value: Expr; readonly body: Expr }
@@ -34,12 +34,12 @@ interface Call {
 }
 
 /** A value in a list, map or struct literal. An optional one, `?x`, is omitted if it is empty. */
-export interface Element {
+export interface CelElement {
   readonly value: Expr
   readonly isOptional: boolean
 }
 
-interface FieldElement extends Element {
+interface FieldElement extends CelElement {
   readonly name: string
   readonly at: number
 }

@@ -2,7 +2,7 @@
 import { type ASTNode, Environment, ParseError } from '@marcbachmann/cel-js'
 import { type Bytes, bytesOf, fromByteArray } from '../../../std/bytes'
 import { boxBytes, boxUint, INT_MAX, INT_MIN, UINT_MAX, type Value } from '../values'
-import { type Element, type Expr, type ExprOf, Issue, qualifiedName } from './ast'
+import { type CelElement, type Expr, type ExprOf, Issue, qualifiedName } from './ast'
 import { expandMacro } from './macros'
 import { syntaxIssue } from './syntax-errors'
 import {
@@ -10,7 +10,7 @@ import {
   isOptionalMarker,
   isRawString,
   maskSource,
-  type Token,
+  type CelToken,
   tokenize,
 } from './tokens'
 
@@ -52,11 +52,11 @@ export function parse(source: string, hasBindings = false): Expr {
 
 /** Converts the cel-js tree of a masked source, taking names and operators from the tokens. */
 class TreeConverter {
-  readonly #tokens: readonly Token[]
+  readonly #tokens: readonly CelToken[]
   readonly #hasBindings: boolean
   #depth = 0
 
-  constructor(tokens: readonly Token[], hasBindings: boolean) {
+  constructor(tokens: readonly CelToken[], hasBindings: boolean) {
     this.#tokens = tokens
     this.#hasBindings = hasBindings
   }
@@ -130,7 +130,7 @@ class TreeConverter {
   }
 
   #call(nameIndex: number, nodes: readonly ASTNode[], receiver?: ASTNode): Expr {
-    const [name, bracket] = this.#tokens.slice(nameIndex, nameIndex + 2) as [Token, Token]
+    const [name, bracket] = this.#tokens.slice(nameIndex, nameIndex + 2) as [CelToken, CelToken]
     if (name.kind !== 'name') throw unexpected(bracket, '<EOF>')
     const target = receiver && this.convert(receiver)
     if (bracket.text === '{') {
@@ -153,7 +153,7 @@ class TreeConverter {
     return nodes.flatMap((node, i) => {
       if (i % 2 === 1) return []
       const index = this.#indexFrom(node.start)
-      const [name, colon] = this.#tokens.slice(index, index + 2) as [Token, Token]
+      const [name, colon] = this.#tokens.slice(index, index + 2) as [CelToken, CelToken]
       if (name.kind !== 'name')
         throw unexpected(name, "{'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}")
       const value = nodes[i + 1]
@@ -163,7 +163,7 @@ class TreeConverter {
   }
 
   /** Converts an element of a literal. `first` is the node that a `?` would precede. */
-  #element(first: ASTNode, value: ASTNode): Element {
+  #element(first: ASTNode, value: ASTNode): CelElement {
     let index = this.#indexFrom(first.start) - 1
     while (this.#tokens[index]?.text === '(') index--
     return { value: this.convert(value), isOptional: isOptionalMarker(this.#tokens, index) }
@@ -211,11 +211,11 @@ class TreeConverter {
 
 const OPERATOR_NAMES = new Map(Object.entries({ '[': '_[_]', '?': '_?_:_', in: '@in' }))
 
-const unexpected = ({ text, at }: Token, expected: string): Issue =>
+const unexpected = ({ text, at }: CelToken, expected: string): Issue =>
   new Issue(`Syntax error: mismatched input '${text}' expecting ${expected}`, at)
 
 /** Converts a literal or an identifier. `parsed` is cel-js's value for the masked token. */
-function leaf(token: Token, parsed: unknown): Expr {
+function leaf(token: CelToken, parsed: unknown): Expr {
   const { kind, text, at } = token
   if (kind === 'name') {
     if (RESERVED_WORDS.has(text)) throw new Issue(`reserved identifier: ${text}`, at)
@@ -235,7 +235,7 @@ function parseBytes(text: string): Bytes {
   return fromByteArray(library!.parse(bytesOf(text)).ast.args as Uint8Array)
 }
 
-function parseNumber({ text, at }: Token, isNegative: boolean): Value {
+function parseNumber({ text, at }: CelToken, isNegative: boolean): Value {
   if (/u$/i.test(text)) {
     const value = BigInt(text.slice(0, -1))
     if (value > UINT_MAX) throw new Issue('invalid uint literal', at)

@@ -1,6 +1,6 @@
 import type { ParseError } from '@marcbachmann/cel-js'
 import { Issue } from './ast'
-import { DEPTH_MAX, type Token } from './tokens'
+import { DEPTH_MAX, type CelToken } from './tokens'
 
 const OPERAND_START =
   "'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER"
@@ -10,7 +10,7 @@ const CLOSERS = new Map(Object.entries({ RPAREN: ')', RBRACKET: ']', RBRACE: '}'
  * Words a cel-js parse error as cel-go's ANTLR parser does. ANTLR recovers and may report more
  * errors; this is its first.
  */
-export function syntaxIssue(error: ParseError, tokens: readonly Token[], source: string): Issue {
+export function syntaxIssue(error: ParseError, tokens: readonly CelToken[], source: string): Issue {
   if (error.code === 'limit_exceeded') {
     return new Issue(`expression recursion limit exceeded: ${DEPTH_MAX}`)
   }
@@ -40,7 +40,7 @@ export function syntaxIssue(error: ParseError, tokens: readonly Token[], source:
   return unexpected(next?.text === closer, expected)
 }
 
-function startsOperand(token: Token | undefined): boolean {
+function startsOperand(token: CelToken | undefined): boolean {
   return (
     token !== undefined && (token.kind !== 'symbol' || OPERAND_START.includes(`'${token.text}'`))
   )

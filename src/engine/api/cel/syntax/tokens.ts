@@ -3,7 +3,7 @@
 // so the parser can read names and operators back from the tokens.
 import { Issue } from './ast'
 
-export interface Token {
+export interface CelToken {
   readonly kind: 'string' | 'number' | 'name' | 'symbol'
   readonly text: string
   readonly at: number
@@ -23,8 +23,8 @@ const PATTERNS = [
 ] as const
 
 /** Splits an expression into tokens. Throws an `Issue` at the first text that isn't one. */
-export function tokenize(source: string): readonly Token[] {
-  const tokens: Token[] = []
+export function tokenize(source: string): readonly CelToken[] {
+  const tokens: CelToken[] = []
   for (let at = 0; ; at += tokens.at(-1)!.text.length) {
     at += matchAt(SPACE, source, at)!.length
     if (at >= source.length) return tokens
@@ -32,7 +32,7 @@ export function tokenize(source: string): readonly Token[] {
   }
 }
 
-function readToken(source: string, at: number): Token {
+function readToken(source: string, at: number): CelToken {
   for (const [kind, pattern] of PATTERNS) {
     const text = matchAt(pattern, source, at)
     if (text !== undefined) return { kind, text, at }
@@ -50,7 +50,7 @@ function matchAt(pattern: RegExp, source: string, at: number): string | undefine
 export const isRawString = (text: string): boolean => /^[bB]?[rR]/.test(text)
 
 /** Whether the token at `index` is the `?` of `a.?b`, `a[?b]`, `[?a]` or `{?a: b}`. */
-export function isOptionalMarker(tokens: readonly Token[], index: number): boolean {
+export function isOptionalMarker(tokens: readonly CelToken[], index: number): boolean {
   return tokens[index]?.text === '?' && ['.', '[', '{', ','].includes(tokens[index - 1]?.text ?? '')
 }
 
@@ -58,7 +58,7 @@ export function isOptionalMarker(tokens: readonly Token[], index: number): boole
  * Returns the expression as cel-js can parse it, with every token at its original offset. A struct
  * literal `T{a: 1}` becomes the call `T(a, 1)`.
  */
-export function maskSource(tokens: readonly Token[]): string {
+export function maskSource(tokens: readonly CelToken[]): string {
   /** The open brackets, with `struct` for the brace of a struct literal. */
   const open: string[] = []
   let masked = ''
@@ -95,17 +95,17 @@ function limitUnaryNesting(runs: number[], text: string): void {
 }
 
 /** Whether the token at `index` is the dot of `.name`, which has no effect without containers. */
-function isRootScope(tokens: readonly Token[], index: number): boolean {
+function isRootScope(tokens: readonly CelToken[], index: number): boolean {
   if (tokens[index]!.text !== '.' || tokens[index + 1]?.kind !== 'name') return false
   const before = tokens[index - 1]
   return !before || (before.kind === 'symbol' && !/^([.)\]}]|true|false|null)$/.test(before.text))
 }
 
-function isMarkerAllowed(tokens: readonly Token[], index: number, open: string[]): boolean {
+function isMarkerAllowed(tokens: readonly CelToken[], index: number, open: string[]): boolean {
   return tokens[index - 1]!.text !== ',' || open.at(-1) !== '('
 }
 
-function isFieldName(tokens: readonly Token[], index: number): boolean {
+function isFieldName(tokens: readonly CelToken[], index: number): boolean {
   const before = tokens[isOptionalMarker(tokens, index - 1) ? index - 2 : index - 1]?.text
   return before === '{' || before === ','
 }

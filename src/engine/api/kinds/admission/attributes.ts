@@ -5,7 +5,7 @@ import type { Requester } from './requester'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
-export interface GroupVersionKind {
+export interface AdmissionKind {
   readonly group: string
   readonly version: string
   readonly kind: string
@@ -21,7 +21,7 @@ export interface AdmissionTarget {
 
 export interface AdmissionAttributes extends AdmissionTarget {
   /** The kind of `object`: the resource's kind, or a subresource's own, such as `Scale`. */
-  readonly kind: GroupVersionKind
+  readonly kind: AdmissionKind
   /** Empty for a cluster-scoped resource, except that a Namespace has its own name here. */
   readonly namespace: string
   /** Empty before a name is generated, and for each object of a `deletecollection`. */

@@ -2,17 +2,17 @@
 import type { KubeObject } from '../../object'
 import type { AdmissionEntry } from '../../request-trace'
 import { type AdmissionAttributes, type AdmissionTarget, withObject } from './attributes'
-import type { AdmissionContext, Rejection, Waiting } from './context'
-import type { AdmissionPlugin, Verdict } from './plugin'
+import type { AdmissionContext, AdmissionRejection, Waiting } from './context'
+import type { AdmissionPlugin, AdmissionVerdict } from './plugin'
 import { Reinvocation } from './reinvocation'
 
 /** The plugins that handle one operation on one resource, by phase. */
-export interface Phases {
+export interface PluginPhases {
   readonly mutating: readonly AdmissionPlugin[]
   readonly validating: readonly AdmissionPlugin[]
 }
 
-export const noPhases: Phases = { mutating: [], validating: [] }
+export const noPhases: PluginPhases = { mutating: [], validating: [] }
 
 /** The enabled plugins of one API server. */
 export class AdmissionChain {
@@ -21,7 +21,7 @@ export class AdmissionChain {
    * The plugins of each resource, subresource and operation, bounded by the served resources. A
    * Lease update then asks 4 plugins instead of all of them.
    */
-  readonly #phasesCache = new WeakMap<object, Map<string, Record<string, Phases>>>()
+  readonly #phasesCache = new WeakMap<object, Map<string, Record<string, PluginPhases>>>()
 
   constructor(plugins: readonly AdmissionPlugin[]) {
     this.#plugins = plugins
@@ -31,7 +31,7 @@ export class AdmissionChain {
     return this.#plugins.includes(plugin)
   }
 
-  phasesFor(target: AdmissionTarget): Phases {
+  phasesFor(target: AdmissionTarget): PluginPhases {
     const { resource, subresource, operation } = target
     const cached = this.#phasesCache.get(resource)?.get(subresource)?.[operation]
     if (cached) return cached
@@ -48,14 +48,14 @@ export class AdmissionChain {
 }
 
 /** The request's object after the mutating phase. Undefined for DELETE. */
-export type Mutation = { readonly ok: true; readonly object: KubeObject | undefined } | Rejection
+export type MutatedObject = { readonly ok: true; readonly object: KubeObject | undefined } | AdmissionRejection
 
 /** Runs the mutating phase, and runs it again if a webhook or policy has changed the object. */
 export function* runMutating(
   plugins: readonly AdmissionPlugin[],
   initial: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Mutation> {
+): Waiting<MutatedObject> {
   context.trace?.enter('Mutating admission')
   const reinvocation = new Reinvocation()
   let attributes = initial
@@ -84,7 +84,7 @@ export function* runValidating(
   plugins: readonly AdmissionPlugin[],
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Rejection | undefined> {
+): Waiting<AdmissionRejection | undefined> {
   context.trace?.enter('Validating admission')
   for (const plugin of plugins) {
     const result = plugin.validate?.(attributes, context)
@@ -100,7 +100,7 @@ const validating = { phase: 'validating' } as const
 
 function entryOf(
   { name }: AdmissionPlugin,
-  { ok }: Verdict,
+  { ok }: AdmissionVerdict,
   { phase, before, after }: Pick<AdmissionEntry, 'phase' | 'before' | 'after'>,
 ): AdmissionEntry {
   return { phase, type: 'plugin', name, outcome: ok ? 'allowed' : 'denied', before, after }

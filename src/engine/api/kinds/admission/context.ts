@@ -4,7 +4,7 @@ import type { Status } from '../../generated/meta-v1'
 import type { GroupName } from '../../machinery/status'
 import type { KubeObject, ResourceRef } from '../../object'
 import type { KubeconfigFields } from '../../pki/kubeconfig'
-import type { AccessAttributes, AccessDecision, User } from '../../rbac/access'
+import type { AccessAttributes, AccessDecision, UserInfo } from '../../rbac/access'
 import type { RequestTrace } from '../../request-trace'
 import type { KindRef } from '../custom-kind'
 
@@ -43,7 +43,7 @@ export interface AdmissionContext {
   /** Returns the lazily loaded CEL code. */
   cel(): Cel
   /** Asks the API server's authorizer. */
-  authorize(user: User, access: AccessAttributes): AccessDecision
+  authorize(user: UserInfo, access: AccessAttributes): AccessDecision
   /** Waits until `get`, `list` and `authorize` reflect every acknowledged write. */
   refresh(): Waiting<void>
   /** Returns the error for an RBAC object that grants more than the user holds, or undefined. */
@@ -75,14 +75,14 @@ export type WebhookResponse =
   | { readonly ok: false; readonly error: string; readonly isClientError?: true }
 
 /** The object after one step of admission, or the error that ends the request. */
-export type StepResult = { readonly ok: true; readonly object: KubeObject } | Rejection
+export type StepResult = { readonly ok: true; readonly object: KubeObject } | AdmissionRejection
 
-export interface Rejection {
+export interface AdmissionRejection {
   readonly ok: false
   readonly status: Status
 }
 
-export function reject(status: Status): Rejection {
+export function reject(status: Status): AdmissionRejection {
   return { ok: false, status }
 }
 

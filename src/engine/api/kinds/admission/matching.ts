@@ -11,7 +11,7 @@ import { type AdmissionAttributes, type AdmissionTarget, isResource } from './at
 import {
   type AdmissionContext,
   groupResource,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type Waiting,
 } from './context'
@@ -106,7 +106,7 @@ export function matchSelectors(
   { namespaceSelector, objectSelector }: Selectors,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): boolean | Rejection {
+): boolean | AdmissionRejection {
   const selects = (object: KubeObject | undefined) =>
     object?.metadata !== undefined && selectorMatches(objectSelector, object.metadata.labels)
   const { object, oldObject } = attributes
@@ -119,7 +119,7 @@ export function matchNamespaceSelector(
   selector: LabelSelector | undefined,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): boolean | Rejection {
+): boolean | AdmissionRejection {
   const { resource, subresource, object, oldObject, namespace: name } = attributes
   const isNamespace = isResource(attributes, NAMESPACES)
   if (selectsAll(selector) || !(resource.namespaced || isNamespace)) return true
@@ -137,7 +137,7 @@ export function* convertAttributes(
   attributes: AdmissionAttributes,
   to: KindRef,
   context: AdmissionContext,
-): Waiting<{ readonly ok: true; readonly attributes: AdmissionAttributes } | Rejection> {
+): Waiting<{ readonly ok: true; readonly attributes: AdmissionAttributes } | AdmissionRejection> {
   const { resource: from } = attributes
   if (to === from) return { ok: true, attributes }
   if (!hasResourceKind(attributes)) return { ok: true, attributes: { ...attributes, resource: to } }

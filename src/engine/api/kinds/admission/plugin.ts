@@ -7,17 +7,17 @@ import type { AdmissionAttributes, AdmissionTarget } from './attributes'
 import {
   type AdmissionContext,
   groupResource,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type Waiting,
 } from './context'
 import type { Reinvocation } from './reinvocation'
 
 /** A plugin's decision. A mutating plugin sets `object` to replace the request's object. */
-export type Verdict = { readonly ok: true; readonly object?: KubeObject } | Rejection
+export type AdmissionVerdict = { readonly ok: true; readonly object?: KubeObject } | AdmissionRejection
 
 /** Undefined if the plugin has nothing to do for this request. */
-export type PluginResult = Verdict | undefined | Waiting<Verdict | undefined>
+export type PluginResult = AdmissionVerdict | undefined | Waiting<AdmissionVerdict | undefined>
 
 export interface AdmissionPlugin {
   /** The name in `--enable-admission-plugins` and `--disable-admission-plugins`. */
@@ -59,12 +59,12 @@ export interface ConditionalReuse {
 
 export const notReusable = Symbol('not reusable')
 
-export const allowed: Verdict = { ok: true }
+export const allowed: AdmissionVerdict = { ok: true }
 
-export const mutated = (object: KubeObject): Verdict => ({ ok: true, object })
+export const mutated = (object: KubeObject): AdmissionVerdict => ({ ok: true, object })
 
 /** Rejects a request with 403, like upstream's `NewForbidden`. */
-export function forbid({ resource, name, object }: AdmissionAttributes, reason: string): Rejection {
+export function forbid({ resource, name, object }: AdmissionAttributes, reason: string): AdmissionRejection {
   const shown = name || object?.metadata?.name || object?.metadata?.generateName || 'Unknown'
   return reject(forbiddenStatus(groupResource(resource), shown, reason))
 }

@@ -9,7 +9,7 @@ import { put } from '../copy-on-write'
 import { needsHealthCheck } from '../service/defaults'
 import { needsClusterIP, needsNodePorts, syncClusterIPs } from '../service/strategy'
 import { validateClusterIPFields } from '../service/validate-addresses'
-import { type Rejection, reject } from './context'
+import { type AdmissionRejection, reject } from './context'
 import { withIPFamilies } from './service-families'
 
 /** An allocated cluster IP or node port, or the allocator's error message. */
@@ -32,7 +32,7 @@ export interface ServiceAllocator {
 type AllocatedService =
   | { readonly ok: true; readonly service: Service }
   | { readonly ok: false; readonly errors: readonly FieldError[] }
-  | Rejection
+  | AdmissionRejection
 
 const CLUSTER_IPS = Path.of('spec', 'clusterIPs')
 const PORTS = Path.of('spec', 'ports')

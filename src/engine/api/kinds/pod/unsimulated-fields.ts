@@ -4,7 +4,7 @@ import { podFieldSupport, type UnsimulatedFields } from './field-support'
 
 type Steps = readonly (string | number)[]
 
-export interface FoundField extends Pick<UnsimulatedFields, 'sentence' | 'isSimulatedIn'> {
+export interface UnsimulatedField extends Pick<UnsimulatedFields, 'sentence' | 'isSimulatedIn'> {
   /** The path from the object's root, with list indexes. */
   readonly path: Steps
 }
@@ -34,11 +34,11 @@ const isSet = (value: unknown): boolean =>
   typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value)
 
 /** `value` may have any shape, because the editor passes manifests that haven't been validated. */
-export function findFields(value: unknown, tree: FieldTree, manifest = value): FoundField[] {
+export function findFields(value: unknown, tree: FieldTree, manifest = value): UnsimulatedField[] {
   return fieldsBelow(value, tree, []).filter((field) => !field.isSimulatedIn?.(manifest))
 }
 
-function fieldsBelow(value: unknown, tree: FieldTree, path: Steps): FoundField[] {
+function fieldsBelow(value: unknown, tree: FieldTree, path: Steps): UnsimulatedField[] {
   if (tree.row) {
     const { values, sentence, isSimulatedIn } = tree.row
     const matches = (item: unknown) => !values || (typeof item === 'string' && values.test(item))
@@ -46,7 +46,7 @@ function fieldsBelow(value: unknown, tree: FieldTree, path: Steps): FoundField[]
   }
   if (typeof value !== 'object' || value === null) return []
   if (Array.isArray(value)) return value.flatMap((item, i) => fieldsBelow(item, tree, [...path, i]))
-  let found: FoundField[] = []
+  let found: UnsimulatedField[] = []
   for (const name of Object.keys(value)) {
     const field = tree.fields.get(name)
     if (field) found = found.concat(fieldsBelow(Reflect.get(value, name), field, [...path, name]))
@@ -66,7 +66,7 @@ const treesByKind = new Map<unknown, FieldTree>([
 ])
 
 /** Returns the unsimulated fields of a pod or of an object's pod template. Empty for other kinds. */
-export function unsimulatedPodFields(kind: unknown, object: unknown): FoundField[] {
+export function unsimulatedPodFields(kind: unknown, object: unknown): UnsimulatedField[] {
   const tree = treesByKind.get(kind)
   return tree ? findFields(object, tree) : []
 }
@@ -77,7 +77,7 @@ export function fieldText(path: Steps): string {
     .join('')
 }
 
-export function fieldGap({ path, sentence }: FoundField): Gap {
+export function fieldGap({ path, sentence }: UnsimulatedField): Gap {
   const name = fieldText(path)
   return ignoredGap('field', name, `Kubarium doesn't simulate ${name}. ${sentence}`)
 }

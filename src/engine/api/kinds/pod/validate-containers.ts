@@ -27,7 +27,7 @@ import { validateSecurityContext } from './validate-security'
 import type { Volumes } from './validate-volumes'
 
 /** The parts of a pod that the validation of its containers depends on. */
-export interface PodContext {
+export interface ContainerContext {
   readonly volumes: Volumes
   readonly claims: ReadonlySet<string>
   readonly restartPolicy: string
@@ -52,7 +52,7 @@ const EPHEMERAL_FORBIDDEN = [
  */
 export function validateContainers(
   containers: readonly Container[] | undefined,
-  pod: PodContext,
+  pod: ContainerContext,
   path: Path,
   errors: FieldError[],
 ): void {
@@ -82,7 +82,7 @@ export function validateContainers(
 export function validateInitContainers(
   containers: readonly Container[] | undefined,
   regular: readonly Container[],
-  pod: PodContext,
+  pod: ContainerContext,
   path: Path,
   errors: FieldError[],
 ): void {
@@ -123,7 +123,7 @@ export function validateInitContainers(
 export function validateEphemeralContainers(
   ephemeral: readonly EphemeralContainer[] | undefined,
   others: readonly Container[],
-  pod: PodContext,
+  pod: ContainerContext,
   path: Path,
   errors: FieldError[],
 ): void {
@@ -172,7 +172,7 @@ export function checkImageWhitespace(
 
 function validateContainerCommon(
   container: Container,
-  pod: PodContext,
+  pod: ContainerContext,
   path: Path,
   errors: FieldError[],
 ): void {
@@ -337,7 +337,7 @@ function validateEnvFrom(
 
 function validateResizePolicy(
   policies: readonly ContainerResizePolicy[],
-  pod: PodContext,
+  pod: ContainerContext,
   path: Path,
   errors: FieldError[],
 ): void {

@@ -30,7 +30,7 @@ import {
 import { validateAffinity, validateTolerations, validateTopologySpread } from './validate-affinity'
 import {
   checkImageWhitespace,
-  type PodContext,
+  type ContainerContext,
   validateContainers,
   validateEphemeralContainers,
   validateInitContainers,
@@ -67,7 +67,7 @@ export function validatePodSpec(
   }
   const volumes = validateVolumes(spec.volumes, options.podName, path.child('volumes'), errors)
   const claims = validateResourceClaims(spec, path.child('resourceClaims'), errors)
-  const pod: PodContext = {
+  const pod: ContainerContext = {
     volumes,
     claims,
     restartPolicy: spec.restartPolicy ?? '',

@@ -4,13 +4,13 @@ import { aggregateMessages, fieldErrorText } from '../../../api/machinery/field'
 import { ConfigError, decodeConfig, wrapErrors } from '../../../api/schema/config-file'
 import { Auditor, type AuditSink } from '../../../control-plane/apiserver/audit/auditor'
 import {
-  type Policy,
+  type AuditPolicy,
   policyFields,
   validatePolicy,
 } from '../../../control-plane/apiserver/audit/policy'
 import { reportNotice } from '../../../sim/notices'
 import { ignoredGap } from '../../../std/gap'
-import type { Flags } from '../flags'
+import type { ComponentFlags } from '../flags'
 import { AuditLogFile } from './audit-log-file'
 import { readFile, type Startup } from './startup'
 
@@ -28,7 +28,7 @@ export function loadAuditor(startup: Startup): Auditor | undefined {
   return policy && sink ? new Auditor(env, policy, sink) : undefined
 }
 
-function validateLogFlags(flags: Flags): void {
+function validateLogFlags(flags: ComponentFlags): void {
   const choices = { mode: ['batch', 'blocking', 'blocking-strict'], format: ['legacy', 'json'] }
   for (const [name, allowed] of Object.entries(choices)) {
     const value = flags.text(`audit-log-${name}`)
@@ -41,7 +41,7 @@ function validateLogFlags(flags: Flags): void {
   }
 }
 
-function loadPolicy(startup: Startup, path: string): Policy {
+function loadPolicy(startup: Startup, path: string): AuditPolicy {
   const prefix = 'loading audit policy file'
   const text = readFile(
     startup,
@@ -50,7 +50,7 @@ function loadPolicy(startup: Startup, path: string): Policy {
   )
   const warning = 'W reader.go:82] Audit policy contains errors, falling back to lenient decoding'
   const decode = () =>
-    decodeConfig<Policy>(text, {
+    decodeConfig<AuditPolicy>(text, {
       kind: 'Policy',
       apiVersions: ['audit.k8s.io/v1'],
       fields: policyFields,

@@ -8,7 +8,7 @@ import { millis, seconds } from '../../../sim/time'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { root } from '../../../userland/files/user'
 import { createStories } from '../../create-stories'
-import { Flags } from '../flags'
+import { ComponentFlags } from '../flags'
 import { loadPlugins } from './admission-configuration'
 import { AuditLogFile } from './audit-log-file'
 import { loadAuditor } from './audit-options'
@@ -216,7 +216,7 @@ describe('admission configuration', () => {
 describe('errors at startup', () => {
   const startup = (values: Record<string, string>, text: string | undefined): Startup => ({
     env: lab.cluster.outside.env,
-    flags: new Flags(new Map(Object.entries(values))),
+    flags: new ComponentFlags(new Map(Object.entries(values))),
     open: (path) => (path === '/file' ? text : undefined),
     hostPathOf: (path, access) => (access ? undefined : path),
   })

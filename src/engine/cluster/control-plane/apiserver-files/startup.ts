@@ -1,16 +1,16 @@
-import type { OpenFile } from '../../../api/pki/files'
+import type { PkiFileReader } from '../../../api/pki/files'
 import { ConfigError } from '../../../api/schema/config-file'
 import type { ProcessEnv } from '../../../sim/process'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { root } from '../../../userland/files/user'
 import type { HostPathOf } from '../command'
-import type { Flags } from '../flags'
+import type { ComponentFlags } from '../flags'
 
 /** The process, flags and container files of an API server that is starting. */
 export interface Startup {
   readonly env: ProcessEnv
-  readonly flags: Flags
-  readonly open: OpenFile
+  readonly flags: ComponentFlags
+  readonly open: PkiFileReader
   readonly hostPathOf: HostPathOf | undefined
 }
 

@@ -15,7 +15,7 @@ import { decodeRequestBody } from '../handlers/body'
 import { deprecationWarnings } from '../handlers/warnings'
 import { connectSubresources } from '../metrics/request-metrics'
 import { uuid } from '../uuid'
-import { type Policy, type Rule, ruleMatches, type Stage } from './policy'
+import { type AuditPolicy, type AuditRule, ruleMatches, type AuditStage } from './policy'
 
 export interface AuditSink {
   /** An event with about this many characters loses its request and response objects. */
@@ -28,18 +28,18 @@ export interface AuditedRequest {
   /** Adds what only a resource's handler knows, such as the decoded body. */
   logRequest(request: ResourceRequest): void
   /** Writes the event of a stage, unless the policy omits it. */
-  emit(stage: Stage, response?: ApiResponse): void
+  emit(stage: AuditStage, response?: ApiResponse): void
   /** Writes the events of a response that is sent in one piece. */
   respond(response: ApiResponse): void
 }
 
 export class Auditor {
   readonly #env: ProcessEnv
-  readonly #rules: readonly Rule[]
+  readonly #rules: readonly AuditRule[]
   readonly #sink: AuditSink
   eventCount = 0
 
-  constructor(env: ProcessEnv, policy: Policy, sink: AuditSink) {
+  constructor(env: ProcessEnv, policy: AuditPolicy, sink: AuditSink) {
     this.#env = env
     this.#sink = sink
     this.#rules = (policy.rules ?? []).map((rule) => ({
@@ -50,12 +50,12 @@ export class Auditor {
   }
 
   /** Returns the first rule that matches the caller's request. Undefined if it isn't logged. */
-  ruleFor({ request }: WireRequest, { authentication }: RequestTrace): Rule | undefined {
+  ruleFor({ request }: WireRequest, { authentication }: RequestTrace): AuditRule | undefined {
     const first = this.firstRule(infoOf(request), authentication?.caller)
     return first?.level === 'None' ? undefined : first
   }
 
-  firstRule(info: RequestInfo, user: TracedUser | undefined): Rule | undefined {
+  firstRule(info: RequestInfo, user: TracedUser | undefined): AuditRule | undefined {
     return this.#rules.find((rule) => ruleMatches(rule, info, user))
   }
 
@@ -72,7 +72,7 @@ export class Auditor {
     const annotations = new Map<string, string>()
     trace.collectAnnotations(annotations)
     let sent: Partial<KubeObject> | undefined
-    const emit = (stage: Stage, response?: ApiResponse) => {
+    const emit = (stage: AuditStage, response?: ApiResponse) => {
       // A failed authentication has one event, and a failed TLS handshake has none.
       if (!caller && (stage !== 'ResponseStarted' || response?.status !== 401)) return
       if (rule.omitStages?.includes(stage)) return
@@ -115,7 +115,7 @@ export class Auditor {
     }
   }
 
-  #write(rule: Rule, event: { readonly [field: string]: unknown; annotations?: object }): void {
+  #write(rule: AuditRule, event: { readonly [field: string]: unknown; annotations?: object }): void {
     this.eventCount++
     let remaining = this.#sink.eventLengthMax
     // The replacer stops descending at the limit, so a list of all pods never becomes a string.

@@ -14,7 +14,7 @@ import { configStruct } from '../../../api/schema/schema'
 
 const levels = ['None', 'Metadata', 'Request', 'RequestResponse']
 const stages = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'] as const
-export type Stage = (typeof stages)[number]
+export type AuditStage = (typeof stages)[number]
 
 const names = ['string'] as const
 const omissions = { omitStages: names, omitManagedFields: 'bool' } as const
@@ -36,10 +36,10 @@ export const policyFields = {
 } as const
 
 type GroupResources = ConfigOf<typeof groupFields>
-export type Rule = ConfigOf<typeof ruleFields> & { readonly resources?: readonly GroupResources[] }
-export type Policy = ConfigOf<typeof omissions> & { readonly rules?: readonly Rule[] }
+export type AuditRule = ConfigOf<typeof ruleFields> & { readonly resources?: readonly GroupResources[] }
+export type AuditPolicy = ConfigOf<typeof omissions> & { readonly rules?: readonly AuditRule[] }
 
-export function validatePolicy({ omitStages, rules = [] }: Policy): readonly FieldError[] {
+export function validatePolicy({ omitStages, rules = [] }: AuditPolicy): readonly FieldError[] {
   const errors = rules.flatMap((rule, index) => validateRule(rule, Path.of('rules').index(index)))
   return [...validateStages(Path.of('omitStages'), omitStages), ...errors]
 }
@@ -47,11 +47,11 @@ export function validatePolicy({ omitStages, rules = [] }: Policy): readonly Fie
 function validateStages(path: Path, omitted: readonly string[] = []): readonly FieldError[] {
   const detail = `allowed stages are ${stages.join(',')}`
   return omitted.flatMap((stage, index) =>
-    stages.includes(stage as Stage) ? [] : invalid(path.index(index), stage, detail),
+    stages.includes(stage as AuditStage) ? [] : invalid(path.index(index), stage, detail),
   )
 }
 
-function validateRule(rule: Rule, path: Path): readonly FieldError[] {
+function validateRule(rule: AuditRule, path: Path): readonly FieldError[] {
   const { level, nonResourceURLs = [] } = rule
   const errors: FieldError[] = []
   if (!level) errors.push(required(path.child('level')))
@@ -79,14 +79,14 @@ function validateRule(rule: Rule, path: Path): readonly FieldError[] {
   return errors
 }
 
-const isResourceRule = (rule: Rule) => Boolean(rule.resources?.length || rule.namespaces?.length)
+const isResourceRule = (rule: AuditRule) => Boolean(rule.resources?.length || rule.namespaces?.length)
 
 /** An empty list matches every request. */
 const matchesAny = <T>(list: readonly T[] | undefined, matches: (item: T) => boolean) =>
   !list?.length || list.some(matches)
 
 /** `user` is undefined if authentication failed. */
-export function ruleMatches(rule: Rule, info: RequestInfo, user: TracedUser | undefined): boolean {
+export function ruleMatches(rule: AuditRule, info: RequestInfo, user: TracedUser | undefined): boolean {
   const matchesUrl = (url: string) =>
     url.endsWith('*') ? info.path.startsWith(url.slice(0, -1)) : url === info.path
   return (

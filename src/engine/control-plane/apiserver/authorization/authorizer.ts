@@ -3,9 +3,9 @@ import {
   type AccessAttributes,
   type AccessDecision,
   privilegedGroup,
-  type User,
+  type UserInfo,
 } from '../../../api/rbac/access'
-import { authorizeByPolicy, type Policy, policyOf } from '../../../api/rbac/policy'
+import { authorizeByPolicy, type RbacPolicy, policyOf } from '../../../api/rbac/policy'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
@@ -30,7 +30,7 @@ interface AuthorizerOptions {
 
 const allow: AccessDecision = { allowed: true, reason: '' }
 const alwaysDeny: AccessDecision = { allowed: false, reason: 'Everything is forbidden.' }
-const bootstrapPolicy: Policy = policyOf(BOOTSTRAP_OBJECTS)
+const bootstrapPolicy: RbacPolicy = policyOf(BOOTSTRAP_OBJECTS)
 /** How long `refresh` waits for etcd. After that, the watch cache decides as it is. */
 const refreshTimeout: Micros = seconds(1)
 
@@ -50,7 +50,7 @@ export class Authorizer {
   }
 
   /** Decides from the watch cache. Only the Node authorizer reads a list's `fieldSelector`. */
-  authorize(user: User, access: AccessAttributes, fieldSelector?: string): AccessDecision {
+  authorize(user: UserInfo, access: AccessAttributes, fieldSelector?: string): AccessDecision {
     if (user.groups.includes(privilegedGroup)) return allow
     let reasons = ''
     for (const mode of this.modes) {
@@ -73,7 +73,7 @@ export class Authorizer {
     yield* waitAtMost(env.clock, env.spawn(this.policy.refresh()), refreshTimeout)
   }
 
-  #authorizeBy(mode: AuthorizationMode, user: User, access: AccessAttributes): AccessDecision {
+  #authorizeBy(mode: AuthorizationMode, user: UserInfo, access: AccessAttributes): AccessDecision {
     if (mode === 'AlwaysAllow') return allow
     if (mode === 'AlwaysDeny') return alwaysDeny
     const decision = authorizeByPolicy(this.policy, user, access)

@@ -1,6 +1,6 @@
 import type { ClusterRole, Role } from '../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../api/object'
-import { type Binding, type Policy, policyOf, rbacGroup } from '../../../api/rbac/policy'
+import { type Binding, type RbacPolicy, policyOf, rbacGroup } from '../../../api/rbac/policy'
 import type { Task } from '../../../sim/task'
 import { type EtcdClient, prefixEnd } from '../../etcd/client'
 import type { CacheView } from '../cache/cache-view'
@@ -12,11 +12,11 @@ const bindingsPrefix = storagePrefix(rbacGroup, 'rolebindings')
 const clusterBindingsPrefix = storagePrefix(rbacGroup, 'clusterrolebindings')
 
 /** The RBAC objects in an API server's watch cache. Upstream's authorizer reads informers. */
-export class CachedPolicy implements Policy {
+export class CachedPolicy implements RbacPolicy {
   readonly #cache: CacheView
   readonly #etcd: EtcdClient
   /** The objects that `refresh` read from etcd. Undefined if the watch cache is at least as new. */
-  #snapshot: { readonly revision: number; readonly policy: Policy } | undefined
+  #snapshot: { readonly revision: number; readonly policy: RbacPolicy } | undefined
 
   constructor(cache: CacheView, etcd: EtcdClient) {
     this.#cache = cache
@@ -56,7 +56,7 @@ export class CachedPolicy implements Policy {
     this.#snapshot = { revision, policy: policyOf(objects) }
   }
 
-  #newerPolicy(): Policy | undefined {
+  #newerPolicy(): RbacPolicy | undefined {
     if (!this.#snapshot) return undefined
     if (this.#snapshot.revision <= this.#cache.revision) this.#snapshot = undefined
     return this.#snapshot?.policy

@@ -3,7 +3,7 @@
 import type { ClusterRole } from '../../../api/generated/rbac-v1'
 import { BOOTSTRAP_OBJECTS } from '../../../api/machinery/bootstrap'
 import { parseFieldSelector } from '../../../api/machinery/selectors'
-import type { AccessAttributes, AccessDecision, User } from '../../../api/rbac/access'
+import type { AccessAttributes, AccessDecision, UserInfo } from '../../../api/rbac/access'
 import { nodeNameOfUser } from '../../../api/rbac/node-identity'
 import { ruleAllows } from '../../../api/rbac/rules'
 import { goQuote } from '../../../std/go-text'
@@ -53,7 +53,7 @@ const resourceRules = new Map<string, [string, (request: NodeRequest) => AccessD
 ])
 
 export function authorizeByNode(
-  user: User,
+  user: UserInfo,
   access: AccessAttributes,
   { cache, fieldSelector }: Pick<NodeRequest, 'cache' | 'fieldSelector'>,
 ): AccessDecision {

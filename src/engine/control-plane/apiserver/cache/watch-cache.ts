@@ -4,10 +4,10 @@ import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import {
   type EtcdClient,
-  type WatchEvent as EtcdEvent,
+  type EtcdEvent,
   type KeyValue,
   prefixEnd,
-  type WatchHandle,
+  type EtcdWatchHandle,
 } from '../../etcd/client'
 import { parseKey, registryPrefix } from '../storage/keys'
 import { withRevision } from './cache-event'
@@ -55,7 +55,7 @@ export class WatchCache implements CacheView {
   #listRevision = 0
   /** Resolves when the initial list from etcd has been loaded. */
   readonly initialized = new Future<unknown>()
-  #watch: WatchHandle | undefined
+  #watch: EtcdWatchHandle | undefined
   readonly #waiters = new RevisionWaiters()
   readonly readOnlyWaiters = new RevisionWaiters()
   #isProgressScheduled = false

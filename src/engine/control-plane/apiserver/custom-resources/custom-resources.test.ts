@@ -22,7 +22,7 @@ import {
   RESOURCEQUOTAS,
 } from '../../../api/resources'
 import type { ApiRequest } from '../../../client/request'
-import type { Outcome } from '../../../lab/runs/outcome'
+import type { RunOutcome } from '../../../lab/runs/outcome'
 import { minutes, seconds } from '../../../sim/time'
 
 const c = scenario({ masters: 3, workers: 1 })
@@ -217,6 +217,6 @@ it('restores a stored run with a CRD, and an object with the name of a built-in 
       until ? c.until('done', until, duration) : c.advance(duration),
     runningCommands: () => [],
   }
-  expect(await repairObjects(player, { objects: [crd, object] } as unknown as Outcome)).toEqual([])
+  expect(await repairObjects(player, { objects: [crd, object] } as unknown as RunOutcome)).toEqual([])
   expect(services.get('kubernetes')).toMatchObject(object)
 })

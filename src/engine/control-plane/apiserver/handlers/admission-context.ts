@@ -14,7 +14,7 @@ import {
   type AccessAttributes,
   type AccessDecision,
   privilegedGroup,
-  type User,
+  type UserInfo,
 } from '../../../api/rbac/access'
 import { checkEscalation } from '../../../api/rbac/escalation'
 import type { RequestTrace } from '../../../api/request-trace'
@@ -99,7 +99,7 @@ export class RequestAdmission implements AdmissionContext {
     return firstOf(yield* convertItems(this.#backend, to as ServedResource, { items: [stored] }))
   }
 
-  authorize(user: User, access: AccessAttributes): AccessDecision {
+  authorize(user: UserInfo, access: AccessAttributes): AccessDecision {
     return this.#backend.authorizer.authorize(user, access)
   }
 

@@ -2,7 +2,7 @@
 import type { DeleteOptions, Status } from '../../../api/generated/meta-v1'
 import {
   type AdmissionAttributes,
-  type GroupVersionKind,
+  type AdmissionKind,
   type Operation,
   withObject,
 } from '../../../api/kinds/admission/attributes'
@@ -10,7 +10,7 @@ import { noPhases, runMutating, runValidating } from '../../../api/kinds/admissi
 import { reject, type StepResult, type Waiting } from '../../../api/kinds/admission/context'
 import { forbid } from '../../../api/kinds/admission/plugin'
 import type { ServiceAllocator } from '../../../api/kinds/admission/service-allocation'
-import { admitCreate, admitUpdate, type Create, type Update } from '../../../api/kinds/pipeline'
+import { admitCreate, admitUpdate, type Create, type UpdateWrite } from '../../../api/kinds/pipeline'
 import { alreadyExistsStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
@@ -89,7 +89,7 @@ export function admitChange(
   },
 ): Task<AdmissionResult> {
   const attributes = attributesOf(request, { operation: 'UPDATE', oldObject: change.old })
-  const update: Update = {
+  const update: UpdateWrite = {
     attributes,
     phases: request.through ? noPhases : backend.admission.phasesFor(attributes),
     body: change.body,
@@ -124,7 +124,7 @@ function* createForPlugin(
 interface HandlerAttributes {
   readonly operation: Operation
   /** Defaults to the resource's kind. */
-  readonly kind?: GroupVersionKind
+  readonly kind?: AdmissionKind
   /** Defaults to the name in the request path. */
   readonly name?: string
   readonly object?: KubeObject

@@ -2,7 +2,7 @@ import { decodeBase64Url, encodeBase64Url } from '../../../std/base64'
 import { bytesOf, textOf } from '../../../std/bytes'
 
 /** The contents of a `continue` token: the position at which the next chunk of a list starts. */
-export interface Continuation {
+export interface ContinuePosition {
   /** The revision of every chunk of the list. Negative means the latest revision. */
   readonly revision: number
   /**
@@ -18,13 +18,13 @@ const version = 'meta.k8s.io/v1'
  * Encodes a `continue` token like upstream's `EncodeContinue`: a small JSON object in URL-safe
  * base64.
  */
-export function encodeContinue(next: Continuation): string {
+export function encodeContinue(next: ContinuePosition): string {
   const text = JSON.stringify({ v: version, rv: next.revision, start: `/${next.start}` })
   return encodeBase64Url(bytesOf(text))
 }
 
 /** Decodes a `continue` token. Undefined if the token is malformed. */
-export function decodeContinue(token: string): Continuation | undefined {
+export function decodeContinue(token: string): ContinuePosition | undefined {
   const text = textOf(decodeBase64Url(token) ?? '')
   const match = /^\{"v":"meta\.k8s\.io\/v1","rv":(-?\d+),"start":("\/(?:[^"\\]|\\.)*")\}$/.exec(
     text,

@@ -21,7 +21,7 @@ import type { ServedResource } from '../resources'
 import type { ResourceRequest } from './backend'
 import type { Parsed } from './parsed'
 
-export interface ListOptions {
+export interface ParsedListOptions {
   readonly filter: ObjectFilter
   /** The revision that the client requested. Undefined means the latest. */
   readonly resourceVersion: number | undefined
@@ -38,7 +38,7 @@ export interface ListOptions {
  * Parses the query of a list, watch or deletecollection request, and validates it like upstream's
  * `ValidateListOptions`.
  */
-export function parseListOptions(request: ResourceRequest, isWatch: boolean): Parsed<ListOptions> {
+export function parseListOptions(request: ResourceRequest, isWatch: boolean): Parsed<ParsedListOptions> {
   const { query } = request
   const filter = parseObjectFilter(request)
   if (!filter.ok) return filter
@@ -63,7 +63,7 @@ export function parseListOptions(request: ResourceRequest, isWatch: boolean): Pa
     value: {
       filter: filter.value,
       resourceVersion: version.value,
-      match: query.resourceVersionMatch as ListOptions['match'],
+      match: query.resourceVersionMatch as ParsedListOptions['match'],
       limit: Math.max(limit, 0),
       continue: query.continue || undefined,
       allowBookmarks: isTrue(query.allowWatchBookmarks),

@@ -13,8 +13,8 @@ import { addressOf, type ServedResource } from '../resources'
 import { listResponse, objectResponse } from '../response'
 import { etcdFailureStatus, objectFromKv } from '../storage/object-store'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
-import { type Continuation, decodeContinue, encodeContinue } from './continue-token'
-import { type ListOptions, parseListOptions, parseRevision } from './list-options'
+import { type ContinuePosition, decodeContinue, encodeContinue } from './continue-token'
+import { type ParsedListOptions, parseListOptions, parseRevision } from './list-options'
 import type { Parsed } from './parsed'
 
 const continueTooOld =
@@ -86,7 +86,7 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
   const options = parseListOptions(request, false)
   if (!options.ok) return errorResponse(options.status)
   const { filter, limit, continue: token } = options.value
-  let from: Continuation | undefined
+  let from: ContinuePosition | undefined
   if (token !== undefined) {
     from = decodeContinue(token)
     if (!from) return errorResponse(badRequestStatus('continue key is not valid: invalid token'))
@@ -109,8 +109,8 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
 function* readCollection(
   backend: Backend,
   resource: ServedResource,
-  options: ListOptions,
-  from: Continuation | undefined,
+  options: ParsedListOptions,
+  from: ContinuePosition | undefined,
 ): Task<Parsed<Collection>> {
   const exact = from ? (from.revision < 0 ? undefined : from.revision) : exactRevision(options)
   if (exact !== undefined)
@@ -140,7 +140,7 @@ function* readCollection(
 }
 
 /** Returns the revision at which a list must be served. Undefined if newer data is acceptable. */
-function exactRevision(options: ListOptions): number | undefined {
+function exactRevision(options: ParsedListOptions): number | undefined {
   const { resourceVersion, match, limit } = options
   if (resourceVersion === undefined || resourceVersion === 0) return undefined
   if (match === 'Exact' || (match === undefined && limit > 0)) return resourceVersion
@@ -148,8 +148,8 @@ function exactRevision(options: ListOptions): number | undefined {
 }
 
 interface ListQuery {
-  readonly options: ListOptions
-  readonly from: Continuation | undefined
+  readonly options: ParsedListOptions
+  readonly from: ContinuePosition | undefined
 }
 
 /**
@@ -197,7 +197,7 @@ function* readCollectionFromEtcd(
   return { ok: false, status: compactedStatus(query.from) }
 }
 
-function compactedStatus(from: Continuation | undefined): Status {
+function compactedStatus(from: ContinuePosition | undefined): Status {
   if (!from) return expiredStatus('The resourceVersion for the provided list is too old.')
   const status = expiredStatus(continueTooOld)
   const metadata = { continue: encodeContinue({ revision: -1, start: from.start }) }

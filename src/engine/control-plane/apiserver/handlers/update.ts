@@ -31,7 +31,7 @@ import { writeForRequest } from './write'
  * Computes the body of an update from the current object, like upstream's `UpdatedObjectInfo`. The
  * body's resourceVersion is a precondition. `isDecoded` means that the body is already decoded.
  */
-export type Transform = (current: KubeObject) => Transformed | Task<Transformed>
+export type UpdateTransform = (current: KubeObject) => Transformed | Task<Transformed>
 
 type Transformed = Parsed<unknown> & { readonly isDecoded?: boolean }
 
@@ -115,7 +115,7 @@ export function applyRequestPatch(request: ResourceRequest, original: KubeObject
 export function* writeObject(
   backend: Backend,
   request: ResourceRequest,
-  transform: Transform,
+  transform: UpdateTransform,
   onMissing?: () => void,
 ): Task<ApiResponse> {
   const { resource, info } = request
@@ -139,7 +139,7 @@ export function* writeObject(
 interface UpdateState {
   readonly current: KubeObject
   readonly seen: SeenKeys
-  readonly transform: Transform
+  readonly transform: UpdateTransform
   readonly lease: number | undefined
   readonly onWarnings?: (warnings: readonly string[]) => void
 }

@@ -18,7 +18,7 @@ import { watchEventTransform } from '../response'
 import type { ServerBackend } from '../server-backend'
 import { errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { checkHeaders } from './headers'
-import { type ListOptions, parseListOptions } from './list-options'
+import { type ParsedListOptions, parseListOptions } from './list-options'
 
 /**
  * A watch without `timeoutSeconds` lasts a random time between this and twice this: upstream's
@@ -96,7 +96,7 @@ interface WatchStart {
   readonly markInitialEnd: boolean
 }
 
-function watchStart(options: ListOptions): WatchStart {
+function watchStart(options: ParsedListOptions): WatchStart {
   const { resourceVersion, sendInitialEvents } = options
   const isAnyVersion = resourceVersion === 0 || resourceVersion === undefined
   if (sendInitialEvents !== undefined) {
@@ -119,7 +119,7 @@ function watchStart(options: ListOptions): WatchStart {
 function startWatch(
   backend: ServerBackend,
   request: ResourceRequest,
-  watch: { readonly stream: StreamEnd; readonly options: ListOptions; readonly start: WatchStart },
+  watch: { readonly stream: StreamEnd; readonly options: ParsedListOptions; readonly start: WatchStart },
 ): void {
   const { stream, options, start } = watch
   const { env, cache } = backend
@@ -189,7 +189,7 @@ function eventSender(
   watch: {
     readonly stream: StreamEnd
     readonly resource: ResourceCache
-    readonly options: ListOptions
+    readonly options: ParsedListOptions
     readonly onError: () => void
   },
 ): (events: readonly WatchEvent<KubeObject>[]) => void {

@@ -15,17 +15,17 @@ import type { EventRecorder, EventType } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
-import { type Cause, mergeCauses } from '../../../sim/causes'
+import { type EventCause, mergeCauses } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../../sim/time'
 import { goQuote } from '../../../std/go-text'
 import type { ControllerContext } from '../context'
 import { outOfServiceTaint } from '../pod-state'
 import { CsiAttacher } from './csi-attacher'
-import { NodeStatusUpdater } from './node-status-updater'
+import { AttachedVolumesUpdater } from './node-status-updater'
 import { type AttachPlan, type DetachReason, multiAttachDetail, planAttachment } from './plan'
 import { Populator } from './populator'
-import { csiVolumeOf, type Operation, type VolumeState, VolumeStates } from './volume-states'
+import { csiVolumeOf, type VolumeOperation, type VolumeState, VolumeStates } from './volume-states'
 
 /**
  * Attaches CSI volumes to the nodes of the pods that need them, and detaches them afterwards.
@@ -52,7 +52,7 @@ class AttachDetachController {
   readonly #attachments: Reflector<VolumeAttachment>
   readonly #states = new VolumeStates()
   readonly #attacher: CsiAttacher
-  readonly #nodeStatus: NodeStatusUpdater
+  readonly #nodeStatus: AttachedVolumesUpdater
   /** Has unique volume names. */
   readonly #queue: WorkQueue
   readonly #detachWaits = new Map<VolumeState, DetachWait>()
@@ -67,7 +67,7 @@ class AttachDetachController {
     this.#volumes = context.informer(PERSISTENTVOLUMES).store
     this.#attachments = context.informer(VOLUMEATTACHMENTS).store
     this.#attacher = new CsiAttacher(env, this.#client, this.#attachments)
-    this.#nodeStatus = new NodeStatusUpdater(env, this.#client, this.#states)
+    this.#nodeStatus = new AttachedVolumesUpdater(env, this.#client, this.#states)
     this.#queue = new WorkQueue(env)
     new Populator(context, this.#states, (state) => this.#enqueue(state))
   }
@@ -184,7 +184,7 @@ class AttachDetachController {
   }
 
   /** Runs an operation, which returns whether it succeeded, and reconciles the volume again. */
-  #start(state: VolumeState, operation: Operation, task: Task<boolean>): void {
+  #start(state: VolumeState, operation: VolumeOperation, task: Task<boolean>): void {
     const { env } = this.#context
     const wasAttached = state.attachment === 'attached'
     state.running = operation
@@ -233,7 +233,7 @@ class AttachDetachController {
     return yield* this.#attacher.detach(state)
   }
 
-  #explainDetach({ volume, node, cause }: VolumeState, reason: DetachReason): Cause {
+  #explainDetach({ volume, node, cause }: VolumeState, reason: DetachReason): EventCause {
     const { env } = this.#context
     const { causes } = env
     if (reason === 'unmounted') {

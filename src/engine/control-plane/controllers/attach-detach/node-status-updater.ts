@@ -13,7 +13,7 @@ import type { VolumeStates } from './volume-states'
  * Writes a Node's `status.volumesAttached`, for which the kubelet waits before it mounts a volume:
  * the attach/detach controller's `NodeStatusUpdater`.
  */
-export class NodeStatusUpdater {
+export class AttachedVolumesUpdater {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #states: VolumeStates

@@ -7,7 +7,7 @@ import { hasAnnotation } from '../../../api/storage/claims'
 import { isPodTerminal } from '../../../api/workloads/pod-phase'
 import { type Micros, seconds } from '../../../sim/time'
 import { outOfServiceTaint } from '../pod-state'
-import type { Operation, VolumeState } from './volume-states'
+import type { VolumeOperation, VolumeState } from './volume-states'
 
 /** Why a volume may be detached: the node has unmounted it, or the controller stops waiting. */
 export type DetachReason = 'unmounted' | 'timeout' | 'outOfService'
@@ -61,7 +61,7 @@ function planDetach(
 
 function backOff(
   { failure }: VolumeState,
-  operation: Operation,
+  operation: VolumeOperation,
   now: Micros,
 ): AttachPlan | undefined {
   if (failure?.operation !== operation || now >= failure.retryAt) return undefined

@@ -1,6 +1,6 @@
 import type { PersistentVolume, Pod } from '../../../api/generated/core-v1'
 import { type CsiVolumeId, uniqueVolumeName } from '../../../api/storage/attachments'
-import { type Cause, unknownCause } from '../../../sim/causes'
+import { type EventCause, unknownCause } from '../../../sim/causes'
 import type { Micros } from '../../../sim/time'
 
 /** A CSI volume, with what the controller still needs after its PersistentVolume is deleted. */
@@ -18,7 +18,7 @@ export function csiVolumeOf({ metadata, spec }: PersistentVolume): CsiVolume | u
   return { name: metadata.name, driver, volumeHandle, allowsMultiAttach }
 }
 
-export type Operation = 'attach' | 'detach'
+export type VolumeOperation = 'attach' | 'detach'
 
 /** The desired and the actual state of one volume on one node. */
 export interface VolumeState {
@@ -30,14 +30,14 @@ export interface VolumeState {
   attachment: 'detached' | 'uncertain' | 'attached'
   /** Whether the node's last known `volumesInUse` has the volume. */
   isInUse: boolean
-  running: Operation | undefined
+  running: VolumeOperation | undefined
   /** The last operation, if it failed. Another of its type must wait until `retryAt`. */
-  failure: { operation: Operation; delay: Micros; retryAt: Micros } | undefined
+  failure: { operation: VolumeOperation; delay: Micros; retryAt: Micros } | undefined
   /** Since when the volume has been attached without a pod that needs it. */
   detachRequestedAt: Micros | undefined
   hasReportedMultiAttach: boolean
   /** The last change of `pods`. */
-  cause: Cause
+  cause: EventCause
 }
 
 /**

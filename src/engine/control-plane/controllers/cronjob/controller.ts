@@ -14,7 +14,7 @@ import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
 import { isAlreadyExists, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
 import type { ControllerContext } from '../context'
@@ -225,7 +225,7 @@ class CronJobController {
   }
 
   /** Records that the CronJob is due. Its spec is the cause, so that Follow reaches its Jobs. */
-  #recordSchedule(cron: CronJob): Cause {
+  #recordSchedule(cron: CronJob): EventCause {
     const { causes, self } = this.#context.env
     const action = {
       actor: 'cronjob-controller',

@@ -6,7 +6,7 @@ import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import { formatZonedTime, parseTime } from '../../../api/machinery/time'
 import { CRONJOBS } from '../../../api/resources'
 import { stepObject } from '../../../client/causes'
-import type { Rule } from '../../../client/rules'
+import type { DecisionRule } from '../../../client/rules'
 import { type Micros, millis, minutes, seconds } from '../../../sim/time'
 import { controllerRef } from '../owners'
 
@@ -134,7 +134,7 @@ export function excessHistory(cron: CronJob, jobs: readonly Job[]): readonly Job
 }
 
 /** States why a finished Job is deleted. */
-export function historyRule(cron: CronJob, job: Job): Rule {
+export function historyRule(cron: CronJob, job: Job): DecisionRule {
   const { spec } = cron
   const [field, limit] =
     finishedTypeOf(job) === 'Complete'

@@ -13,7 +13,7 @@ import {
   withTrigger,
 } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import type { Cause, CauseRecord } from '../../../sim/causes'
+import type { EventCause, CauseRecord } from '../../../sim/causes'
 import { lossCause, podLosses } from '../missing-pods'
 import { type DaemonView, isPodUpdated, targetNode } from './plan'
 
@@ -29,7 +29,7 @@ export class DaemonDecisions {
   }
 
   /** Explains the pod for one node. The sync creates pods on `count` nodes. */
-  explainCreation(view: DaemonView, nodeName: string, count: number): Cause {
+  explainCreation(view: DaemonView, nodeName: string, count: number): EventCause {
     const { ds, pods } = view
     if (pods.get(nodeName)?.some(isPodActive)) {
       return explain(
@@ -49,7 +49,7 @@ export class DaemonDecisions {
     return explain(saw, isReplacement ? withTrigger(this.#record, lost) : eligible, count)
   }
 
-  explainDeletion(view: DaemonView, pod: Pod): Cause {
+  explainDeletion(view: DaemonView, pod: Pod): EventCause {
     const { ds, spec, hash } = view
     const nodeName = targetNode(pod)
     const node = this.#nodes.get(nodeName)
@@ -73,7 +73,7 @@ export class DaemonDecisions {
   }
 
   /** Returns the write that began the rolling update, and then the pod that let it continue. */
-  #updateCause(ds: DaemonSet): Cause {
+  #updateCause(ds: DaemonSet): EventCause {
     const started = specChangeCause(
       this.#record,
       ds,
@@ -89,7 +89,7 @@ export class DaemonDecisions {
     { ds, spec }: DaemonView,
     nodeName: string,
     field: 'shouldRun' | 'shouldContinueRunning',
-  ): Cause {
+  ): EventCause {
     const node = this.#nodes.get(nodeName)
     if (!node) return creationCause(this.#record, ds)
     const present = placement(spec, node)[field]

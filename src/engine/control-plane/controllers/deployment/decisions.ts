@@ -12,8 +12,8 @@ import {
   withRule,
   withTrigger,
 } from '../../../client/decisions'
-import type { Rule } from '../../../client/rules'
-import type { Cause, CauseRecord } from '../../../sim/causes'
+import type { DecisionRule } from '../../../client/rules'
+import type { EventCause, CauseRecord } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import {
   activeSets,
@@ -36,7 +36,7 @@ export interface RolloutState {
 }
 
 /** Returns the write that started the present rollout: a change of the template, or a resume. */
-function rolloutCause(record: CauseRecord, deployment: Deployment): Cause {
+function rolloutCause(record: CauseRecord, deployment: Deployment): EventCause {
   return specChangeCause(
     record,
     deployment,
@@ -46,7 +46,7 @@ function rolloutCause(record: CauseRecord, deployment: Deployment): Cause {
 }
 
 /** Explains the creation of the ReplicaSet for the Deployment's template. */
-export function explainNewSet(record: CauseRecord, { deployment, sets }: RolloutState): Cause {
+export function explainNewSet(record: CauseRecord, { deployment, sets }: RolloutState): EventCause {
   let because = rolloutCause(record, deployment)
   for (const step of record.history(lossKey(deployment.metadata.uid ?? ''))) {
     if (step.actor === actor) continue
@@ -63,7 +63,7 @@ export function explainNewSet(record: CauseRecord, { deployment, sets }: Rollout
 }
 
 /** Explains why an existing ReplicaSet gets the highest revision. */
-export function explainRollback(record: CauseRecord, deployment: Deployment): Cause {
+export function explainRollback(record: CauseRecord, deployment: Deployment): EventCause {
   return explain(
     'found an earlier ReplicaSet with this pod template',
     rolloutCause(record, deployment),
@@ -75,7 +75,7 @@ export function explainScaling(
   record: CauseRecord,
   { deployment, sets }: RolloutState,
   rs: ReplicaSet,
-): Cause {
+): EventCause {
   const desired = desiredReplicas(deployment)
   const resized = specChangeCause(record, deployment, (old) => desiredReplicas(old) !== desired)
   const requested = totalReplicas(sets)
@@ -93,7 +93,7 @@ export function explainRolloutStep(
   record: CauseRecord,
   state: RolloutState,
   { rs, to }: { readonly rs: ReplicaSet; readonly to: number },
-): Cause {
+): EventCause {
   const { deployment, sets } = state
   const isNew = sameTemplate(rs.spec.template, deployment.spec.template)
   const isOnlySet = activeSets(sets).every((other) => other === rs)
@@ -110,7 +110,7 @@ export function explainRolloutStep(
   return isNew ? cause : withRule(cause, updateRule(deployment))
 }
 
-function updateRule(deployment: Deployment): Rule {
+function updateRule(deployment: Deployment): DecisionRule {
   const workload = stepObject('Deployment', deployment)
   if (!isRollingUpdate(deployment)) return { kind: 'recreates', workload }
   const limits = deployment.spec.strategy?.rollingUpdate
@@ -148,7 +148,7 @@ function describeRollingStep(
 }
 
 /** Returns the cause of a status write, and records the timeout if the status reports one. */
-export function progressCause(env: ProcessEnv, d: Deployment, status: DeploymentStatus): Cause {
+export function progressCause(env: ProcessEnv, d: Deployment, status: DeploymentStatus): EventCause {
   const isExceeded = (version: DeploymentStatus | undefined) =>
     conditionOf(version, 'Progressing')?.reason === 'ProgressDeadlineExceeded'
   if (!isExceeded(status) || isExceeded(d.status)) return env.causes.current
@@ -158,7 +158,7 @@ export function progressCause(env: ProcessEnv, d: Deployment, status: Deployment
 }
 
 /** Returns the write with which another client last changed a ReplicaSet's spec, if one did. */
-function foreignScaling(record: CauseRecord, rs: ReplicaSet): Cause {
+function foreignScaling(record: CauseRecord, rs: ReplicaSet): EventCause {
   const step = record.step(specCause(record, rs).steps[0] ?? 0)
   return causeOf(step?.actor === actor ? undefined : step)
 }

@@ -10,7 +10,7 @@ import { explain, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { ApiError, Result } from '../../../client/request'
 import { isAlreadyExists, isNotFound } from '../../../client/result'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
@@ -395,7 +395,7 @@ export class Rollout {
     this.#context.recorder.event(this.#deployment, 'Normal', 'ScalingReplicaSet', text)
   }
 
-  *#updateSet(rs: ReplicaSet, cause: Cause): Task<Result<ReplicaSet>> {
+  *#updateSet(rs: ReplicaSet, cause: EventCause): Task<Result<ReplicaSet>> {
     const { client, env } = this.#context
     const updated = yield* withCause(env.causes, cause, client.update(REPLICASETS, rs))
     if (updated.ok) {

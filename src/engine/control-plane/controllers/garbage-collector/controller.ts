@@ -20,10 +20,10 @@ import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { goQuote } from '../../../std/go-text'
 import type { Controller, ControllerContext } from '../context'
-import { type Discovery, discover, groupOf } from '../discovery'
+import { type ControllerDiscovery, discover, groupOf } from '../discovery'
 import {
   foregroundFinalizer,
-  type GraphNode,
+  type OwnerNode,
   isIrrelevantUpdate,
   type ObjectIdentity,
   OwnershipGraph,
@@ -127,7 +127,7 @@ class GarbageCollector {
    * Watches the resources that discovery has added, and stops watching those that it has dropped.
    * Returns the futures of the new informers' first lists. Upstream's `resyncMonitors`.
    */
-  #resyncMonitors({ resources, stale }: Discovery): readonly Future<void>[] {
+  #resyncMonitors({ resources, stale }: ControllerDiscovery): readonly Future<void>[] {
     this.#resources = new Map(resources.map(({ ref }) => [`${ref.group}/${ref.kind}`, ref]))
     const collectable = resources
       .filter(({ verbs }) => ['delete', 'list', 'watch'].every((verb) => verbs.includes(verb)))
@@ -197,13 +197,13 @@ class GarbageCollector {
   }
 
   /** Returns the failure, or forgets the object if its kind is gone with its CRD. */
-  #retryIfServed({ identity: { ref, uid } }: GraphNode, failure: SyncResult): SyncResult {
+  #retryIfServed({ identity: { ref, uid } }: OwnerNode, failure: SyncResult): SyncResult {
     if (this.#resources.has(`${ref.group}/${ref.kind}`)) return failure
     this.#graph.remove(uid)
     return synced
   }
 
-  *#collect(node: GraphNode, object: KubeObject): Task<SyncResult> {
+  *#collect(node: OwnerNode, object: KubeObject): Task<SyncResult> {
     const states: OwnerState[] = []
     for (const owner of object.metadata.ownerReferences ?? []) {
       const state = yield* this.#stateOf(owner, object.metadata.namespace)
@@ -251,7 +251,7 @@ class GarbageCollector {
    * Clears `blockOwnerDeletion` on the object's owner references, so that a cycle of foreground
    * deletions can't deadlock.
    */
-  *#unblockOwners(node: GraphNode, object: KubeObject): Task<void> {
+  *#unblockOwners(node: OwnerNode, object: KubeObject): Task<void> {
     const ownerReferences = (object.metadata.ownerReferences ?? []).map((owner) => ({
       ...owner,
       blockOwnerDeletion: false,
@@ -281,7 +281,7 @@ class GarbageCollector {
     return state
   }
 
-  *#finishForeground(node: GraphNode): Task<SyncResult> {
+  *#finishForeground(node: OwnerNode): Task<SyncResult> {
     const blocking = this.#graph.blockingDependents(node)
     if (blocking.length === 0) {
       const { ref, name } = node.identity

@@ -17,7 +17,7 @@ export interface ObjectIdentity {
  * An object in the ownership graph. A virtual node has not been observed yet, and is known only
  * from its dependents' owner references.
  */
-export interface GraphNode {
+export interface OwnerNode {
   identity: ObjectIdentity
   owners: readonly OwnerReference[]
   dependents: ReadonlySet<string>
@@ -55,19 +55,19 @@ export interface GraphSink {
  * events. Upstream's `GraphBuilder`.
  */
 export class OwnershipGraph {
-  readonly #nodes = new Map<string, GraphNode>()
+  readonly #nodes = new Map<string, OwnerNode>()
   readonly #sink: GraphSink
 
   constructor(sink: GraphSink) {
     this.#sink = sink
   }
 
-  get(uid: string): GraphNode | undefined {
+  get(uid: string): OwnerNode | undefined {
     return this.#nodes.get(uid)
   }
 
-  dependentsOf(node: GraphNode): readonly GraphNode[] {
-    const found: GraphNode[] = []
+  dependentsOf(node: OwnerNode): readonly OwnerNode[] {
+    const found: OwnerNode[] = []
     for (const uid of node.dependents) {
       const dependent = this.#nodes.get(uid)
       if (dependent) found.push(dependent)
@@ -76,7 +76,7 @@ export class OwnershipGraph {
   }
 
   /** Returns the dependents that the foreground deletion of `node` must wait for. */
-  blockingDependents(node: GraphNode): readonly GraphNode[] {
+  blockingDependents(node: OwnerNode): readonly OwnerNode[] {
     const { uid } = node.identity
     return this.dependentsOf(node).filter(({ owners }) =>
       owners.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
@@ -105,7 +105,7 @@ export class OwnershipGraph {
    * Restores the edges from a dependent to owners that still exist but were once removed from the
    * graph.
    */
-  restoreOwnerLinks(node: GraphNode): void {
+  restoreOwnerLinks(node: OwnerNode): void {
     const { uid } = node.identity
     const lost = node.owners.filter((owner) => !this.#nodes.get(owner.uid)?.dependents.has(uid))
     if (lost.length > 0 && this.#nodes.get(uid) === node) this.#link(node, lost)
@@ -133,8 +133,8 @@ export class OwnershipGraph {
     }
   }
 
-  #insertNode(identity: ObjectIdentity, before: GraphNode | undefined): GraphNode {
-    const node: GraphNode = {
+  #insertNode(identity: ObjectIdentity, before: OwnerNode | undefined): OwnerNode {
+    const node: OwnerNode = {
       identity,
       owners: [],
       dependents: before?.dependents ?? noDependents,
@@ -147,7 +147,7 @@ export class OwnershipGraph {
     return node
   }
 
-  #link(node: GraphNode, owners: readonly OwnerReference[]): void {
+  #link(node: OwnerNode, owners: readonly OwnerReference[]): void {
     for (const owner of owners) {
       const found = this.#nodes.get(owner.uid)
       if (found) {
@@ -176,7 +176,7 @@ export class OwnershipGraph {
    * Checks the references of dependents that were observed before their owner, because those
    * references may not match the real object.
    */
-  #checkDependents(node: GraphNode): void {
+  #checkDependents(node: OwnerNode): void {
     for (const dependent of this.dependentsOf(node)) {
       for (const owner of dependent.owners) {
         if (owner.uid === node.identity.uid) this.#checkOwner(dependent, owner, node)
@@ -188,7 +188,7 @@ export class OwnershipGraph {
    * Enqueues the dependent if its owner reference doesn't match the object with that uid, so that
    * the collector checks the owner with the API server.
    */
-  #checkOwner(node: GraphNode, owner: OwnerReference, { identity, isVirtual }: GraphNode): void {
+  #checkOwner(node: OwnerNode, owner: OwnerReference, { identity, isVirtual }: OwnerNode): void {
     const { namespace, name, ref } = identity
     const isCrossNamespace = namespace !== undefined && namespace !== node.identity.namespace
     const isMatch =
@@ -198,7 +198,7 @@ export class OwnershipGraph {
     this.#sink.attemptToDelete(node.identity.uid)
   }
 
-  #relink(node: GraphNode, owners: readonly OwnerReference[]): void {
+  #relink(node: OwnerNode, owners: readonly OwnerReference[]): void {
     const before = node.owners
     node.owners = owners
     const removed = before.filter(({ uid }) => !owners.some((owner) => owner.uid === uid))
@@ -218,7 +218,7 @@ export class OwnershipGraph {
     if (removed.length > 0) this.#sink.attemptToDelete(node.identity.uid)
   }
 
-  #processDeletion(node: GraphNode, { metadata }: KubeObject): void {
+  #processDeletion(node: OwnerNode, { metadata }: KubeObject): void {
     if (!metadata.deletionTimestamp) return
     const { uid } = node.identity
     const finalizers = metadata.finalizers ?? []
@@ -236,12 +236,12 @@ export class OwnershipGraph {
 /** The shared empty set for objects without dependents. Most objects, such as pods, have none. */
 const noDependents: ReadonlySet<string> = new Set()
 
-function addDependent(node: GraphNode, uid: string): void {
+function addDependent(node: OwnerNode, uid: string): void {
   if (node.dependents === noDependents) node.dependents = new Set()
   ;(node.dependents as Set<string>).add(uid)
 }
 
-function dropDependent({ dependents }: GraphNode, uid: string): void {
+function dropDependent({ dependents }: OwnerNode, uid: string): void {
   if (dependents !== noDependents) (dependents as Set<string>).delete(uid)
 }
 

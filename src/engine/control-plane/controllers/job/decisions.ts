@@ -13,8 +13,8 @@ import {
   withRule,
 } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import type { Rule } from '../../../client/rules'
-import { type Cause, mergeCauses } from '../../../sim/causes'
+import type { DecisionRule } from '../../../client/rules'
+import { type EventCause, mergeCauses } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type PodLoss, podLosses, type Vacancy, vacancies } from '../missing-pods'
 import { indexOf, isIndexed } from './indexes'
@@ -55,7 +55,7 @@ export class JobDecisions {
    * Returns a cause for each new pod in `drafts`. The decisive cause of a pod that follows a
    * successful one is the Job's spec.
    */
-  explainCreations(job: Job, progress: JobProgress, drafts: readonly object[]): Cause[] {
+  explainCreations(job: Job, progress: JobProgress, drafts: readonly object[]): EventCause[] {
     const hasWaited = this.#delayed.delete(job.metadata.uid)
     const { causes } = this.#env
     const saw = describeCounts(job, progress)
@@ -72,13 +72,13 @@ export class JobDecisions {
     })
   }
 
-  explainSurplus(job: Job, progress: JobProgress): Cause {
+  explainSurplus(job: Job, progress: JobProgress): EventCause {
     const saw = job.spec.suspend ? 'saw that the Job was suspended' : describeCounts(job, progress)
     return explain(saw, this.#sizeCause(job))
   }
 
   /** Explains the end of a Job whose pods may still be running. */
-  explainFinish(job: Job, { type, reason }: FinishCondition): Cause {
+  explainFinish(job: Job, { type, reason }: FinishCondition): EventCause {
     const { causes } = this.#env
     const { activeDeadlineSeconds, backoffLimit = 6 } = job.spec
     const isKnown = conditionOf(job, 'FailureTarget') ?? conditionOf(job, 'SuccessCriteriaMet')
@@ -96,7 +96,7 @@ export class JobDecisions {
     return explain(saw, causes.current)
   }
 
-  #sizeCause(job: Job): Cause {
+  #sizeCause(job: Job): EventCause {
     return specChangeCause(this.#env.causes, job, (old) => sizeOf(old) !== sizeOf(job))
   }
 
@@ -117,7 +117,7 @@ export function describeOutcome({ succeeded, failed }: JobProgress): string {
 }
 
 /** Undefined for a Job of one pod. */
-function paceRule(job: Job): Rule | undefined {
+function paceRule(job: Job): DecisionRule | undefined {
   const { completions = 1, parallelism = 1 } = job.spec
   if (completions === 1) return undefined
   return { kind: 'jobPace', workload: stepObject('Job', job), completions, parallelism }

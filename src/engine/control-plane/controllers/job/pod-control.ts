@@ -7,7 +7,7 @@ import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { ApiError } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import type { Expectations } from '../expectations'
@@ -49,7 +49,7 @@ export class JobPodControl {
   }
 
   /** Creates the pods in `drafts`, each with the cause at the same position in `causes`. */
-  *create(job: Job, drafts: readonly object[], causes: readonly Cause[]): Task<PodChangeResult> {
+  *create(job: Job, drafts: readonly object[], causes: readonly EventCause[]): Task<PodChangeResult> {
     const key = keyOf(job)
     this.#expectations.expect(key, drafts.length, [])
     const control = this.#control

@@ -12,7 +12,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type DiscoveredResource, type Discovery, discover } from '../discovery'
+import { type DiscoveredResource, type ControllerDiscovery, discover } from '../discovery'
 import { countFinalizers, podsGraceSeconds, withDeletionConditions } from './plan'
 
 const workers = 10
@@ -208,7 +208,7 @@ class NamespaceCleaner {
 }
 
 /** A group whose server is unavailable may still have objects in the namespace, so it is an error. */
-function discoveryErrorOf(discovered: Result<Discovery>): string | undefined {
+function discoveryErrorOf(discovered: Result<ControllerDiscovery>): string | undefined {
   if (!discovered.ok) return discovered.error.message
   const { stale } = discovered.value
   if (stale.length === 0) return undefined

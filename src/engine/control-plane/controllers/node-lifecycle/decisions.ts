@@ -3,7 +3,7 @@ import type { Node } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import { creationCause, faultCause, type SilenceDetail, stepObject } from '../../../client/causes'
 import { changeCause, explain, recordTimeout } from '../../../client/decisions'
-import { type Cause, type CauseRecord, unknownCause } from '../../../sim/causes'
+import { type EventCause, type CauseRecord, unknownCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, seconds } from '../../../sim/time'
 import { conditionTaints, type NodeHealth } from './plan'
@@ -22,7 +22,7 @@ export class SilenceCauses {
    * The fault of each silent node, by node name. The fault may end before the grace period does,
    * with the kubelet's next heartbeat still too late.
    */
-  readonly #faults = new Map<string, Cause>()
+  readonly #faults = new Map<string, EventCause>()
 
   constructor(env: ProcessEnv) {
     this.#env = env
@@ -46,7 +46,7 @@ export class SilenceCauses {
   }
 
   /** Records that a node's grace period has ended, and returns that step. */
-  recordTimeout(node: Node, { probedAt }: NodeHealth): Cause {
+  recordTimeout(node: Node, { probedAt }: NodeHealth): EventCause {
     const { name } = node.metadata
     const silenceSeconds = Math.round((this.#env.clock.monotonic() - probedAt) / seconds(1))
     const faultAt = this.#env.causes.step(this.#faults.get(name)?.steps[0] ?? 0)?.time ?? 0
@@ -62,20 +62,20 @@ export class SilenceCauses {
 }
 
 /** Returns the write that gave a node's Ready condition its present status. */
-export function readinessCause(record: CauseRecord, node: Node): Cause {
+export function readinessCause(record: CauseRecord, node: Node): EventCause {
   const status = readyCondition(node)?.status
   return changeCause<Node>(record, node, (old) => readyCondition(old)?.status !== status)
 }
 
 /** Explains a write that follows from a node's Ready condition. */
-export function explainReadiness(record: CauseRecord, node: Node): Cause {
+export function explainReadiness(record: CauseRecord, node: Node): EventCause {
   const status = readyCondition(node)?.status
   const state = status === 'True' ? 'Ready' : status === 'False' ? 'NotReady' : 'unreachable'
   return explain(`saw that ${node.metadata.name} was ${state}`, readinessCause(record, node))
 }
 
 /** Explains a change of the NoSchedule taints that mirror a node's conditions and its cordon. */
-export function explainConditionTaints(record: CauseRecord, node: Node): Cause {
+export function explainConditionTaints(record: CauseRecord, node: Node): EventCause {
   const keysOf = (version: Node) => {
     const { add, remove } = conditionTaints(version, '')
     return [...add, ...remove].map(({ key }) => key)

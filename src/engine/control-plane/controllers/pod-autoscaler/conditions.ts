@@ -2,11 +2,11 @@
 import type { AutoscalerLimit } from '../../../api/autoscaler-report'
 import type { HorizontalPodAutoscalerCondition } from '../../../api/generated/autoscaling-v2'
 
-export type Condition = Required<Omit<HorizontalPodAutoscalerCondition, 'lastTransitionTime'>>
+export type ScaleCondition = Required<Omit<HorizontalPodAutoscalerCondition, 'lastTransitionTime'>>
 
 const conditionOfType =
   (type: string) =>
-  (isTrue: boolean, reason: string, message: string): Condition => ({
+  (isTrue: boolean, reason: string, message: string): ScaleCondition => ({
     type,
     status: isTrue ? 'True' : 'False',
     reason,
@@ -34,7 +34,7 @@ const messages = {
 export function normalizationConditions(
   stabilizedBy: AutoscalerLimit | undefined,
   limitedBy: AutoscalerLimit | undefined,
-): readonly Condition[] {
+): readonly ScaleCondition[] {
   const able = stabilizedBy ?? 'ReadyForNewScale'
   const limited = limitedBy ?? 'DesiredWithinRange'
   return [
@@ -48,7 +48,7 @@ export function normalizationConditions(
  */
 export function withConditions(
   conditions: readonly HorizontalPodAutoscalerCondition[] = [],
-  updates: readonly Condition[],
+  updates: readonly ScaleCondition[],
   now: string,
 ): readonly HorizontalPodAutoscalerCondition[] {
   const byType = new Map(conditions.map((condition) => [condition.type, condition]))

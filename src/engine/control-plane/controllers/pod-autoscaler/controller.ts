@@ -20,17 +20,17 @@ import type { Task } from '../../../sim/task'
 import type { ControllerContext } from '../context'
 import {
   ableToScale,
-  type Condition,
+  type ScaleCondition,
   normalizationConditions,
   scalingActive,
   withConditions,
 } from './conditions'
 import { evaluateMetric, type MetricResult } from './evaluate-metric'
-import { History } from './history'
+import { ScaleHistory } from './history'
 import { MetricsClient } from './metrics-client'
 import { decisiveLimit } from './normalize'
 import { failureReason, type Recommendation, recommend, resizeToBounds } from './recommendation'
-import type { Workload } from './replica-calculator'
+import type { AutoscaledWorkload } from './replica-calculator'
 import { recordHold, rescaleCause } from './rescale-cause'
 import { getScale, type ScaleTarget, updateScale } from './scale-client'
 import { SelectedPods } from './selected-pods'
@@ -40,7 +40,7 @@ const workers = 5
 /** What a sync has decided before it resizes the target. */
 interface Plan {
   readonly decision: AutoscalerDecision
-  readonly conditions: readonly Condition[]
+  readonly conditions: readonly ScaleCondition[]
   readonly status: Partial<HorizontalPodAutoscalerStatus>
   /** The reason in the SuccessfulRescale event. */
   readonly reason: string
@@ -66,7 +66,7 @@ class PodAutoscaler {
   readonly #recorder: EventRecorder
   readonly #autoscalers: Reflector<HorizontalPodAutoscaler>
   readonly #selectedPods: SelectedPods
-  readonly #histories = new Map<string, History>()
+  readonly #histories = new Map<string, ScaleHistory>()
   readonly #queue: WorkQueue
 
   constructor(context: ControllerContext) {
@@ -143,15 +143,15 @@ class PodAutoscaler {
     }
   }
 
-  #historyOf(hpa: HorizontalPodAutoscaler, { spec }: Scale): History {
+  #historyOf(hpa: HorizontalPodAutoscaler, { spec }: Scale): ScaleHistory {
     const { env, settings } = this.#context
     const initial = { at: env.clock.monotonic(), replicas: spec?.replicas ?? 0 }
-    const history = this.#histories.get(keyOf(hpa)) ?? new History(settings, initial)
+    const history = this.#histories.get(keyOf(hpa)) ?? new ScaleHistory(settings, initial)
     this.#histories.set(keyOf(hpa), history)
     return history
   }
 
-  *#plan(hpa: HorizontalPodAutoscaler, scale: Scale, history: History): Task<Plan> {
+  *#plan(hpa: HorizontalPodAutoscaler, scale: Scale, history: ScaleHistory): Task<Plan> {
     const current = scale.spec?.replicas ?? 0
     const at = this.#context.env.clock.monotonic()
     const decision = { at, currentReplicas: current, desiredReplicas: current, metrics: [] }
@@ -211,7 +211,7 @@ class PodAutoscaler {
     return recommend(results, workload.specReplicas)
   }
 
-  #workload({ spec }: HorizontalPodAutoscaler, scale: Scale, pods: readonly Pod[]): Workload {
+  #workload({ spec }: HorizontalPodAutoscaler, scale: Scale, pods: readonly Pod[]): AutoscaledWorkload {
     const { settings } = this.#context
     const toleranceOf = ({ tolerance }: HPAScalingRules = {}) =>
       tolerance === undefined

@@ -7,7 +7,7 @@ import { resultOf } from '../../../client/result'
 import { evaluateMetric, type MetricResult } from './evaluate-metric'
 import { MetricsClient } from './metrics-client'
 import { recommend } from './recommendation'
-import type { Workload } from './replica-calculator'
+import type { AutoscaledWorkload } from './replica-calculator'
 
 const ready = [{ type: 'Ready', status: 'True' }]
 const workload = {
@@ -18,7 +18,7 @@ const workload = {
   specReplicas: 2,
   statusReplicas: 2,
   tolerances: { scaleDown: 0.1, scaleUp: 0.1 },
-} as unknown as Workload
+} as unknown as AutoscaledWorkload
 
 /** Evaluates a metric against an API server that has these responses, by path. */
 function evaluate(metric: object, bodies: { readonly [path: string]: object } = {}): MetricResult {

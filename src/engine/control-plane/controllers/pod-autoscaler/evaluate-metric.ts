@@ -18,15 +18,15 @@ import type { MetricsClient } from './metrics-client'
 import {
   averageValueReplicas,
   type Calculation,
-  type Proposal,
+  type ScaleProposal,
   sharedValueReplicas,
   totalValueReplicas,
   utilizationReplicas,
-  type Workload,
+  type AutoscaledWorkload,
 } from './replica-calculator'
 
 interface MetricSuccess {
-  readonly proposal: Proposal
+  readonly proposal: ScaleProposal
   /** The metric, as conditions and events name it. */
   readonly description: string
   readonly status: Omit<MetricStatus, 'type'>
@@ -44,7 +44,7 @@ type Evaluation = MetricSuccess | MetricFailure
 export type MetricResult = Evaluation & { readonly type: string; readonly reading: MetricReading }
 
 interface Inputs {
-  readonly workload: Workload
+  readonly workload: AutoscaledWorkload
   readonly metrics: MetricsClient
 }
 
@@ -118,12 +118,12 @@ function* evaluatePods(
 }
 
 /** Calculates for an Object or External metric, which has a single value. */
-function singleValueReplicas(workload: Workload, value: number, target: MetricTarget): Calculation {
+function singleValueReplicas(workload: AutoscaledWorkload, value: number, target: MetricTarget): Calculation {
   const calculate = target.averageValue === undefined ? totalValueReplicas : sharedValueReplicas
   return calculate(workload, value, targetValue(target))
 }
 
-const singleValueStatus = ({ value }: Proposal, { averageValue }: MetricTarget) => ({
+const singleValueStatus = ({ value }: ScaleProposal, { averageValue }: MetricTarget) => ({
   [averageValue === undefined ? 'value' : 'averageValue']: formatMilliValue(value),
 })
 

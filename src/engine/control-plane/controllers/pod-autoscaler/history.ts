@@ -22,7 +22,7 @@ const decisionsMax = 120
  * What the controller remembers of one autoscaler's earlier syncs. It is in memory only, so a new
  * leader starts a full stabilization window.
  */
-export class History {
+export class ScaleHistory {
   readonly #defaultWindow: Micros
   readonly #period: Micros
   #recommendations: readonly TimedCount[]

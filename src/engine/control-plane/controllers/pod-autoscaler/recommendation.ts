@@ -4,7 +4,7 @@ import type {
   HorizontalPodAutoscalerSpec,
   MetricStatus,
 } from '../../../api/generated/autoscaling-v2'
-import { type Condition, scalingActive } from './conditions'
+import { type ScaleCondition, scalingActive } from './conditions'
 import type { MetricResult } from './evaluate-metric'
 
 export interface Resize {
@@ -29,7 +29,7 @@ export function resizeToBounds(
 
 export type Recommendation = {
   /** The ScalingActive condition. */
-  readonly condition: Condition
+  readonly condition: ScaleCondition
   /** The entries of `status.currentMetrics`. Undefined if no metric was fetched. */
   readonly statuses?: readonly MetricStatus[]
   readonly readings: readonly MetricReading[]

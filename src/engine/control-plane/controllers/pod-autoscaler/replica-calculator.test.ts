@@ -8,7 +8,7 @@ import {
   sharedValueReplicas,
   totalValueReplicas,
   utilizationReplicas,
-  type Workload,
+  type AutoscaledWorkload,
 } from './replica-calculator'
 
 const now = minutes(60)
@@ -42,9 +42,9 @@ function podOf(state: PodState, index: number): Pod {
   }
 }
 
-function setUp(states: readonly (number | PodState)[], overrides: Partial<Workload> = {}) {
+function setUp(states: readonly (number | PodState)[], overrides: Partial<AutoscaledWorkload> = {}) {
   const all = states.map((state) => (typeof state === 'number' ? { usage: state } : state))
-  const workload: Workload = {
+  const workload: AutoscaledWorkload = {
     pods: all.map(podOf),
     specReplicas: all.length,
     statusReplicas: all.length,

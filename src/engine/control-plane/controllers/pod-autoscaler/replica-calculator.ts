@@ -17,7 +17,7 @@ export interface PodSample {
 export type PodSamples = ReadonlyMap<string, PodSample>
 
 /** The state of an autoscaler's target during one sync. */
-export interface Workload {
+export interface AutoscaledWorkload {
   /** The pods that the target's selector matches. */
   readonly pods: readonly Pod[]
   readonly specReplicas: number
@@ -30,7 +30,7 @@ export interface Workload {
   readonly initialReadinessDelay: Micros
 }
 
-export interface Proposal {
+export interface ScaleProposal {
   readonly replicas: number
   /** The metric's value, or its average per pod. */
   readonly value: number
@@ -41,7 +41,7 @@ export interface Proposal {
 }
 
 /** A proposal, or upstream's error message. */
-export type Calculation = Proposal | string
+export type Calculation = ScaleProposal | string
 
 /** The metric's values by pod name. */
 type Values = ReadonlyMap<string, number>
@@ -58,12 +58,12 @@ const noPods = 'no pods returned by selector while calculating replica count'
 const sum = (values: Iterable<number>): number => [...values].reduce((a, b) => a + b, 0)
 const average = (values: Values): number => Math.trunc(sum(values.values()) / values.size)
 
-function isWithinTolerance({ tolerances }: Workload, ratio: number): boolean {
+function isWithinTolerance({ tolerances }: AutoscaledWorkload, ratio: number): boolean {
   return 1 - tolerances.scaleDown <= ratio && ratio <= 1 + tolerances.scaleUp
 }
 
 /** Whether a pod's CPU sample may include the work of starting up, and so must not count. */
-function isInitializing(workload: Workload, pod: Pod, { windowStart }: PodSample): boolean {
+function isInitializing(workload: AutoscaledWorkload, pod: Pod, { windowStart }: PodSample): boolean {
   const ready = readyCondition(pod)
   const startTime = parseTime(pod.status.startTime ?? '')
   if (!ready || startTime === undefined) return true
@@ -74,7 +74,7 @@ function isInitializing(workload: Workload, pod: Pod, { windowStart }: PodSample
   return ready.status === 'False' && changedAt < startTime + workload.initialReadinessDelay
 }
 
-function groupPods(workload: Workload, samples: PodSamples, resource: string): PodGroups | string {
+function groupPods(workload: AutoscaledWorkload, samples: PodSamples, resource: string): PodGroups | string {
   if (workload.pods.length === 0) return noPods
   const measured = new Map<string, number>()
   const unready: string[] = []
@@ -105,7 +105,7 @@ interface UsageModel {
  * Scales the number of measured pods by the usage ratio. The other pods count with the values that
  * dampen the change: nothing on a scale-up, and the fallback on a scale-down.
  */
-function propose(workload: Workload, groups: PodGroups, model: UsageModel): Proposal {
+function propose(workload: AutoscaledWorkload, groups: PodGroups, model: UsageModel): ScaleProposal {
   const { measured, unready, missing } = groups
   const { specReplicas } = workload
   const ratio = model.ratio(measured)
@@ -151,7 +151,7 @@ function requestOf({ metadata, spec }: Pod, resource: string, container = ''): n
 
 /** Calculates for a target in percent of the requests: `GetResourceReplicas`. */
 export function utilizationReplicas(
-  workload: Workload,
+  workload: AutoscaledWorkload,
   samples: PodSamples,
   target: { readonly resource: string; readonly container?: string; readonly percent: number },
 ): Calculation {
@@ -177,7 +177,7 @@ export function utilizationReplicas(
 
 /** Calculates for a target value per pod: `calcPlainMetricReplicas`. */
 export function averageValueReplicas(
-  workload: Workload,
+  workload: AutoscaledWorkload,
   samples: PodSamples,
   { resource = '', value }: { readonly resource?: string; readonly value: number },
 ): Calculation {
@@ -190,7 +190,7 @@ export function averageValueReplicas(
 }
 
 /** Calculates for one value, such as a queue's length, with a target for the whole value. */
-export function totalValueReplicas(workload: Workload, value: number, target: number): Calculation {
+export function totalValueReplicas(workload: AutoscaledWorkload, value: number, target: number): Calculation {
   const { pods, specReplicas } = workload
   const ratio = value / target
   const proposal = { value, isWithinTolerance: isWithinTolerance(workload, ratio) }
@@ -201,7 +201,7 @@ export function totalValueReplicas(workload: Workload, value: number, target: nu
 }
 
 /** Calculates for one value that the replicas share, with a target for each one's share. */
-export function sharedValueReplicas(workload: Workload, value: number, target: number): Proposal {
+export function sharedValueReplicas(workload: AutoscaledWorkload, value: number, target: number): ScaleProposal {
   const { statusReplicas } = workload
   const isWithin = isWithinTolerance(workload, value / (target * statusReplicas))
   return {

@@ -24,7 +24,7 @@ import {
   laterCause,
   recordTimeout,
 } from '../../../client/decisions'
-import { type Cause, type CauseRecord, type DecisionTable, mergeCauses } from '../../../sim/causes'
+import { type EventCause, type CauseRecord, type DecisionTable, mergeCauses } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, minutes } from '../../../sim/time'
 import { formatMilliValue } from './evaluate-metric'
@@ -81,7 +81,7 @@ const metricsDelay: Micros = minutes(1)
  * Returns the change of the user's traffic that explains the recommendation, followed by the
  * autoscaler's spec. Without such a change, the spec is the only cause.
  */
-function loadCause(record: CauseRecord, { hpa, scale, pods, decision }: Sync): Cause {
+function loadCause(record: CauseRecord, { hpa, scale, pods, decision }: Sync): EventCause {
   const spec = specCause(record, hpa)
   const change = trafficChange(record, pods)
   const { currentReplicas, desiredReplicas, recommendation = currentReplicas } = decision
@@ -96,7 +96,7 @@ function loadCause(record: CauseRecord, { hpa, scale, pods, decision }: Sync): C
   return explains ? mergeCauses(causeOf(change), spec) : spec
 }
 
-function withFigures({ steps }: Cause, decision: AutoscalerDecision): Cause | undefined {
+function withFigures({ steps }: EventCause, decision: AutoscalerDecision): EventCause | undefined {
   const { currentReplicas, desiredReplicas, recommendation, metrics, limit } = decision
   const decisive = metrics.find(
     ({ replicas }) => replicas !== undefined && replicas === recommendation,
@@ -150,7 +150,7 @@ export function recordHold(
   causes.within(withFigures(because, decision) ?? because, () => causes.add(action))
 }
 
-export function rescaleCause(env: ProcessEnv, rescale: Rescale): Cause {
+export function rescaleCause(env: ProcessEnv, rescale: Rescale): EventCause {
   const { hpa, scale, decision, waited } = rescale
   const { causes } = env
   const { currentReplicas, desiredReplicas, recommendation } = decision

@@ -7,13 +7,13 @@ import {
 } from '../../../api/machinery/selectors'
 import { keyOf } from '../../../api/object'
 import type { Reflector } from '../../../client/reflector'
-import { type Condition, scalingActive } from './conditions'
+import { type ScaleCondition, scalingActive } from './conditions'
 
 export interface SelectorError {
   /** The reason and the message of the warning event. */
   readonly reason: string
   readonly error: string
-  readonly condition: Condition
+  readonly condition: ScaleCondition
 }
 
 function selectorError(reason: string, error: string): SelectorError {

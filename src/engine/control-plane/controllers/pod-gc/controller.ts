@@ -7,7 +7,7 @@ import { deletionCause, nodeDeletionCause, versionCause } from '../../../client/
 import { changeCause, explain } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
-import { type Cause, mergeCauses, unknownCause } from '../../../sim/causes'
+import { type EventCause, mergeCauses, unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
@@ -101,7 +101,7 @@ class PodCollector {
     }
   }
 
-  #explainOutOfService(pod: Pod): Cause {
+  #explainOutOfService(pod: Pod): EventCause {
     const { causes } = this.#context.env
     const node = this.#nodes.get(pod.spec.nodeName ?? '')
     const isInService = (old: Node) =>
@@ -142,7 +142,7 @@ class PodCollector {
     return deletedNodes
   }
 
-  *#forceDelete(pod: Pod, cause: Cause, disruption?: typeof orphaned): Task<void> {
+  *#forceDelete(pod: Pod, cause: EventCause, disruption?: typeof orphaned): Task<void> {
     this.#context.env.causes.current = cause
     const { namespace, name, uid } = pod.metadata
     const status = failedStatus(pod, this.#context.now(), disruption)

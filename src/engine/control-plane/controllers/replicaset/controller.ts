@@ -10,7 +10,7 @@ import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
 import type { Controller, ControllerContext } from '../context'
@@ -229,7 +229,7 @@ class ReplicaController<T extends KubeObject> {
    * Returns the scale-down that made pods surplus. If the status has shown no surplus since, the
    * cause is instead the event that queued this sync, such as a stray pod with matching labels.
    */
-  #surplusCause(object: T): Cause {
+  #surplusCause(object: T): EventCause {
     const { causes } = this.#context.env
     const { replicas, generation } = this.#kind.spec(object)
     const status = this.#kind.status(object)
@@ -239,7 +239,7 @@ class ReplicaController<T extends KubeObject> {
   }
 
   /** Creates one pod for each of `causes`. */
-  *#createPods(key: string, object: T, causes: readonly Cause[]): Task<ApiError | undefined> {
+  *#createPods(key: string, object: T, causes: readonly EventCause[]): Task<ApiError | undefined> {
     const count = causes.length
     const template = this.#kind.template(object)
     if (!template) return undefined

@@ -13,12 +13,12 @@ import {
   withTrigger,
 } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import type { Cause, CauseRecord } from '../../../sim/causes'
+import type { EventCause, CauseRecord } from '../../../sim/causes'
 import { lossCause, podLosses } from '../missing-pods'
 import { hasOrdinal, ordinalOf, type StatefulSetStep, type StatefulSetView } from './plan'
 
 /** Returns the write that began the present rolling update, or let it continue. */
-function updateCause(record: CauseRecord, set: StatefulSet): Cause {
+function updateCause(record: CauseRecord, set: StatefulSet): EventCause {
   return specChangeCause(
     record,
     set,
@@ -34,7 +34,7 @@ export function explainStep(
   cache: Reflector<Pod>,
   { set, pods }: StatefulSetView,
   step: StatefulSetStep,
-): Cause {
+): EventCause {
   if (step.type === 'repair') {
     return explain('saw a pod without its name label or one of its claims', record.current)
   }

@@ -3,7 +3,7 @@ import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { noExecuteTaints, toleratedSeconds } from '../../../api/workloads/toleration'
 import { stepObject } from '../../../client/causes'
 import { changeCause, explain, recordTimeout } from '../../../client/decisions'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 
 /**
@@ -14,7 +14,7 @@ export function explainEviction(
   env: ProcessEnv,
   { pod, node }: { readonly pod: Pod; readonly node: Node },
   isSinceTakeover: boolean,
-): Cause {
+): EventCause {
   const secondsOf = (taints: readonly Taint[]) => toleratedSeconds(taints, pod.spec.tolerations)
   const taints = noExecuteTaints(node)
   const seconds = secondsOf(taints)

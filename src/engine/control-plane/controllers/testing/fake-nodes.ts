@@ -5,7 +5,7 @@ import { keyOf } from '../../../api/object'
 import { LEASES, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { Informer } from '../../../client/informer'
-import type { Process, ProcessEnv } from '../../../sim/process'
+import type { MachineProcess, ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 
@@ -33,7 +33,7 @@ function exitCodeOf({ metadata, spec }: Pod): number | undefined {
  * after 100 ms, and Ready unless it has the label `broken`. A terminating pod is removed after 50
  * ms. A node in `unresponsive` does nothing, as if it were unplugged.
  */
-export class FakeNodes implements Process {
+export class FakeNodes implements MachineProcess {
   readonly unresponsive = new Set<string>()
   readonly #env: ProcessEnv
   readonly #client: ApiClient

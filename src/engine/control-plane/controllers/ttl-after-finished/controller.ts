@@ -6,7 +6,7 @@ import { stepObject } from '../../../client/causes'
 import { changeCause, explain, recordTimeout, withRule } from '../../../client/decisions'
 import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
@@ -54,7 +54,7 @@ export const ttlAfterFinishedController: Controller = {
 }
 
 /** Records the end of a Job's TTL. Its cause is the write that finished the Job or set the TTL. */
-function recordExpiry(env: ProcessEnv, job: Job): Cause {
+function recordExpiry(env: ProcessEnv, job: Job): EventCause {
   const text = `waited ${job.spec.ttlSecondsAfterFinished} s, the Job's ttlSecondsAfterFinished`
   const timeout = { actor: 'ttl-after-finished-controller', object: stepObject('Job', job), text }
   const started = changeCause<Job>(env.causes, job, (old) => expiryOf(old) !== expiryOf(job))

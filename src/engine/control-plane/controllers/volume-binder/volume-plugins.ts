@@ -18,9 +18,9 @@ export function findProvisioner(name: string): { external: string } | { error: s
 }
 
 /** The component that deletes the storage of a released volume, or the reason that none can. */
-export type Deleter = 'external' | 'in-tree' | { readonly error: string }
+export type VolumeDeleter = 'external' | 'in-tree' | { readonly error: string }
 
-export function findDeleter(volume: PersistentVolume): Deleter {
+export function findDeleter(volume: PersistentVolume): VolumeDeleter {
   const { metadata, spec } = volume
   const provisioner = metadata.annotations?.[storageAnnotations.provisionedBy]
   if (provisioner && provisioner !== hostPathPlugin) {

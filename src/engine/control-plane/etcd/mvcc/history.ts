@@ -1,8 +1,8 @@
-import type { WatchEvent } from '../rpc'
+import type { EtcdEvent } from '../rpc'
 
 const chunkRevisions = 1_024
 
-type Chunk = readonly (readonly WatchEvent[])[]
+type Chunk = readonly (readonly EtcdEvent[])[]
 
 /**
  * A snapshot of the events from revision `first` on. It is plain data, and shares full chunks with
@@ -14,8 +14,8 @@ export interface HistorySnapshot {
 }
 
 /** The events of each revision, from the oldest retained revision to the current one. */
-export class History {
-  #chunks: (readonly WatchEvent[])[][] = []
+export class EventHistory {
+  #chunks: (readonly EtcdEvent[])[][] = []
   /** The revision whose events are stored at `#chunks[0][0]`. */
   #base: number
   /** The oldest revision that can still be read. */
@@ -33,7 +33,7 @@ export class History {
     return this.#first
   }
 
-  append(events: readonly WatchEvent[]): void {
+  append(events: readonly EtcdEvent[]): void {
     let chunk = this.#chunks.at(-1)
     if (!chunk || chunk.length === chunkRevisions) {
       chunk = []
@@ -46,7 +46,7 @@ export class History {
   /**
    * Returns the events of one revision, in operation order. `revision` must be at least `first`.
    */
-  at(revision: number): readonly WatchEvent[] {
+  at(revision: number): readonly EtcdEvent[] {
     const slot = revision - this.#base
     const chunk = this.#chunks[Math.floor(slot / chunkRevisions)]
     return chunk?.[slot % chunkRevisions] ?? []
@@ -70,8 +70,8 @@ export class History {
     return { first: this.#first, chunks }
   }
 
-  static fromSnapshot(snapshot: HistorySnapshot, next: number): History {
-    const history = new History(next)
+  static fromSnapshot(snapshot: HistorySnapshot, next: number): EventHistory {
+    const history = new EventHistory(next)
     const chunks = snapshot.chunks.map((chunk) => [...chunk])
     const slots = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
     history.#chunks = chunks
@@ -81,8 +81,8 @@ export class History {
   }
 }
 
-const noEvents: readonly WatchEvent[] = []
+const noEvents: readonly EtcdEvent[] = []
 
-function emptySlots(count: number): (readonly WatchEvent[])[] {
-  return new Array<readonly WatchEvent[]>(count).fill(noEvents)
+function emptySlots(count: number): (readonly EtcdEvent[])[] {
+  return new Array<readonly EtcdEvent[]>(count).fill(noEvents)
 }

@@ -1,13 +1,13 @@
-import type { KeyValue, WatchEvent } from '../rpc'
+import type { KeyValue, EtcdEvent } from '../rpc'
 
 const recentMax = 1_024
 /**
  * Recent put events, keyed by revision modulo `recentMax`, so that all members share one object per
  * event.
  */
-const putEventCache: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
+const putEventCache: (EtcdEvent | undefined)[] = new Array(recentMax).fill(undefined)
 /** Recent events without `prevKv`, keyed by revision modulo `recentMax`. */
-const bareEventCache: (WatchEvent | undefined)[] = new Array(recentMax).fill(undefined)
+const bareEventCache: (EtcdEvent | undefined)[] = new Array(recentMax).fill(undefined)
 
 /**
  * Returns the event for a put at a revision. All members apply the same puts in quick succession,
@@ -17,7 +17,7 @@ const bareEventCache: (WatchEvent | undefined)[] = new Array(recentMax).fill(und
 export function putEvent(
   put: Pick<KeyValue, 'key' | 'value' | 'lease' | 'modRevision'>,
   before: KeyValue | undefined,
-): WatchEvent {
+): EtcdEvent {
   const { key, value, lease, modRevision } = put
   const slot = modRevision & (recentMax - 1)
   const cached = putEventCache[slot]
@@ -30,7 +30,7 @@ export function putEvent(
     version: before ? before.version + 1 : 1,
     lease,
   }
-  const event: WatchEvent = { type: 'put', kv, prevKv: before }
+  const event: EtcdEvent = { type: 'put', kv, prevKv: before }
   putEventCache[slot] = event
   return event
 }
@@ -45,11 +45,11 @@ function matchesPut(kv: KeyValue, put: Pick<KeyValue, 'key' | 'value' | 'lease' 
 }
 
 /** Returns the event without `prevKv`, for watchers that didn't request the previous version. */
-export function withoutPrevious(event: WatchEvent): WatchEvent {
+export function withoutPrevious(event: EtcdEvent): EtcdEvent {
   const slot = event.kv.modRevision & (recentMax - 1)
   const cached = bareEventCache[slot]
   if (cached?.kv === event.kv) return cached
-  const bare: WatchEvent = { type: event.type, kv: event.kv, prevKv: undefined }
+  const bare: EtcdEvent = { type: event.type, kv: event.kv, prevKv: undefined }
   bareEventCache[slot] = bare
   return bare
 }

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type KeyValue, prefixEnd, type WatchEvent } from '../rpc'
+import { type KeyValue, prefixEnd, type EtcdEvent } from '../rpc'
 import { KvStore } from './store'
 
 type Op =
@@ -27,7 +27,7 @@ const op: fc.Arbitrary<Op> = fc.oneof(
 /** A reference model of the store that keeps a full copy of the state at every revision. */
 class Model {
   states: ReadonlyMap<string, KeyValue>[] = [new Map(), new Map()]
-  events: (readonly WatchEvent[])[] = [[], []]
+  events: (readonly EtcdEvent[])[] = [[], []]
   compacted = 0
 
   get revision() {
@@ -37,7 +37,7 @@ class Model {
   change(puts: readonly string[], deletes: readonly string[], value: unknown) {
     const state = new Map(this.states[this.revision])
     const modRevision = this.revision + 1
-    const events: WatchEvent[] = []
+    const events: EtcdEvent[] = []
     for (const k of puts) {
       const prevKv = state.get(k)
       const kv = {

@@ -1,6 +1,6 @@
 import { hash32 } from '../../../sim/random'
-import type { EtcdError, KeyValue, RangeRequest, WatchEvent } from '../rpc'
-import { History, type HistorySnapshot } from './history'
+import type { EtcdError, KeyValue, RangeRequest, EtcdEvent } from '../rpc'
+import { EventHistory, type HistorySnapshot } from './history'
 import { type IndexSnapshot, isLive, KeyIndex, rangeBound, versionAt } from './key-index'
 import { putEvent } from './shared-events'
 import { hashValue } from './value'
@@ -30,11 +30,11 @@ export interface RangeResult {
  */
 export class KvStore {
   readonly #index = new KeyIndex()
-  #history = new History(2)
+  #history = new EventHistory(2)
   #revision = 1
   #compactRevision = 0
   #digest = 0
-  #changes: WatchEvent[] = []
+  #changes: EtcdEvent[] = []
 
   /** The revision of the last change, or 1 if nothing has been written. */
   get revision(): number {
@@ -138,7 +138,7 @@ export class KvStore {
    * Commits the open transaction as a new revision and returns its events. Undefined, with no new
    * revision, if nothing changed.
    */
-  commit(): readonly WatchEvent[] | undefined {
+  commit(): readonly EtcdEvent[] | undefined {
     if (this.#changes.length === 0) return undefined
     // Copy the array to drop its spare capacity, because the history retains it for a long time.
     const events = this.#changes.slice()
@@ -168,7 +168,7 @@ export class KvStore {
    * Returns the events of one revision, which must be between `compactRevision` and the current
    * revision.
    */
-  eventsAt(revision: number): readonly WatchEvent[] {
+  eventsAt(revision: number): readonly EtcdEvent[] {
     return this.#history.at(revision)
   }
 
@@ -228,7 +228,7 @@ export class KvStore {
     this.#revision = snapshot.revision
     this.#compactRevision = snapshot.compactRevision
     this.#digest = snapshot.digest
-    this.#history = History.fromSnapshot(snapshot.history, snapshot.revision + 1)
+    this.#history = EventHistory.fromSnapshot(snapshot.history, snapshot.revision + 1)
     this.#index.restore(snapshot.live)
     this.#restoreVersions()
   }
@@ -266,7 +266,7 @@ export class KvStore {
 }
 
 /** Returns the digest that a store has after `events`, if it had `digest` before them. */
-export function advanceDigest(digest: number, events: readonly WatchEvent[]): number {
+export function advanceDigest(digest: number, events: readonly EtcdEvent[]): number {
   let result = digest
   for (const { type, kv } of events) {
     result = hash32(kv.key, result ^ (type === 'put' ? kv.modRevision : ~kv.modRevision))

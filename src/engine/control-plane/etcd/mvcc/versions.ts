@@ -1,6 +1,6 @@
 // Converts a store to and from a flat list of versions, like the `key` bucket of etcd's database.
-import type { KeyValue, WatchEvent } from '../rpc'
-import { History } from './history'
+import type { KeyValue, EtcdEvent } from '../rpc'
+import { EventHistory } from './history'
 import { isLive } from './key-index'
 import type { StoreSnapshot } from './store'
 
@@ -28,7 +28,7 @@ export function toVersions(store: StoreSnapshot): StoreVersions {
 
 export function fromVersions({ firstRevision, versions, ...fields }: StoreVersions): StoreSnapshot {
   const live = new Map<string, KeyValue>()
-  const revisions: WatchEvent[][] = []
+  const revisions: EtcdEvent[][] = []
   for (const kv of versions) {
     const slot = kv.modRevision - firstRevision
     if (slot >= 0) {
@@ -38,7 +38,7 @@ export function fromVersions({ firstRevision, versions, ...fields }: StoreVersio
     if (isLive(kv)) live.set(kv.key, kv)
     else live.delete(kv.key)
   }
-  const history = new History(firstRevision)
+  const history = new EventHistory(firstRevision)
   for (const events of revisions) history.append(events)
   const index = { blocks: [], unsorted: [...live.values()] }
   return { ...fields, live: index, history: history.snapshot() }
@@ -47,6 +47,6 @@ export function fromVersions({ firstRevision, versions, ...fields }: StoreVersio
 /** Raises a store's revision and compacts it there: `--bump-revision` with `--mark-compacted`. */
 export function bumpRevision(store: StoreSnapshot, amount: number): StoreSnapshot {
   const revision = store.revision + amount
-  const history = new History(revision + 1).snapshot()
+  const history = new EventHistory(revision + 1).snapshot()
   return { ...store, revision, compactRevision: revision, history }
 }

@@ -1,5 +1,5 @@
 // Size limits for log entries: `limitSize` and `payloadsSize` in etcd-io/raft's `util.go`.
-import type { Entry, EntrySize } from '../types'
+import type { RaftLogEntry, EntrySize } from '../types'
 
 /** The default `EntrySize`. Every entry has size 1, so that size limits count entries. */
 export const countEntries: EntrySize = () => 1
@@ -9,7 +9,7 @@ export const countEntries: EntrySize = () => 1
  * at least one.
  */
 export function limitSize(
-  entries: readonly Entry[],
+  entries: readonly RaftLogEntry[],
   from: number,
   to: number,
   maxSize: number,
@@ -24,7 +24,7 @@ export function limitSize(
   return to - from
 }
 
-export function totalSize(entries: readonly Entry[], sizeOf: EntrySize): number {
+export function totalSize(entries: readonly RaftLogEntry[], sizeOf: EntrySize): number {
   if (sizeOf === countEntries) return entries.length
   let size = 0
   for (const entry of entries) size += sizeOf(entry)
@@ -35,7 +35,7 @@ export function totalSize(entries: readonly Entry[], sizeOf: EntrySize): number 
  * Like {@link totalSize}, but empty entries have size 0, so that they are never dropped for their
  * size.
  */
-export function payloadSize(entries: readonly Entry[], sizeOf: EntrySize): number {
+export function payloadSize(entries: readonly RaftLogEntry[], sizeOf: EntrySize): number {
   let size = 0
   for (const entry of entries) if (entry.data !== undefined) size += sizeOf(entry)
   return size

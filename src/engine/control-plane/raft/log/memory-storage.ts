@@ -3,11 +3,11 @@ import { panic } from '../invariant'
 import { NO_ENTRIES } from '../message'
 import type {
   ConfState,
-  Entry,
+  RaftLogEntry,
   EntrySize,
   HardState,
   Snapshot,
-  Storage,
+  RaftStorage,
   StorageError,
 } from '../types'
 import { countEntries, limitSize } from './entry-size'
@@ -22,14 +22,14 @@ const EMPTY_SNAPSHOT: Snapshot = Object.freeze({
  * An in-memory copy of the stable log: etcd-io/raft's `MemoryStorage`. The application writes to
  * disk first and then to this object, which only serves Raft's reads.
  */
-export class MemoryStorage implements Storage {
+export class MemoryStorage implements RaftStorage {
   readonly #sizeOf: EntrySize
   #hardState: HardState = EMPTY_HARD_STATE
   #snapshot: Snapshot = EMPTY_SNAPSHOT
   /** The index of the entry before `#entries[0]`. `#offsetTerm` is that entry's term. */
   #offset = 0
   #offsetTerm = 0
-  #entries: Entry[] = []
+  #entries: RaftLogEntry[] = []
 
   constructor(sizeOf: EntrySize = countEntries) {
     this.#sizeOf = sizeOf
@@ -54,7 +54,7 @@ export class MemoryStorage implements Storage {
     return entry === undefined ? 'unavailable' : entry.term
   }
 
-  entries(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError {
+  entries(lo: number, hi: number, maxSize: number): readonly RaftLogEntry[] | StorageError {
     if (lo <= this.#offset) return 'compacted'
     if (hi > this.lastIndex() + 1) {
       panic(`entries' hi(${hi}) is out of bound lastindex(${this.lastIndex()})`)
@@ -81,7 +81,7 @@ export class MemoryStorage implements Storage {
    * Appends entries, overwriting any existing entries from `entries[0].index` on. Entries that are
    * already compacted are skipped.
    */
-  append(entries: readonly Entry[]): void {
+  append(entries: readonly RaftLogEntry[]): void {
     const first = entries[0]
     if (first === undefined) return
     const at = first.index - this.#offset - 1

@@ -1,13 +1,13 @@
 import { panic } from '../invariant'
-import type { Logger } from '../logger'
+import type { RaftLogger } from '../logger'
 import { NO_ENTRIES } from '../message'
-import type { Entry, EntrySize, Snapshot, Storage, StorageError } from '../types'
+import type { RaftLogEntry, EntrySize, Snapshot, RaftStorage, StorageError } from '../types'
 import { limitSize } from './entry-size'
 import { Unstable } from './unstable'
 
 interface RaftLogOptions {
-  readonly storage: Storage
-  readonly logger: Logger | undefined
+  readonly storage: RaftStorage
+  readonly logger: RaftLogger | undefined
   readonly sizeOf: EntrySize
   /**
    * The size limit for committed entries that have been handed to the application and are not yet
@@ -21,10 +21,10 @@ interface RaftLogOptions {
  * `applied` never exceeds `applying` or `committed` (R9).
  */
 export class RaftLog {
-  readonly storage: Storage
+  readonly storage: RaftStorage
   readonly unstable: Unstable
   readonly maxApplyingSize: number
-  readonly #logger: Logger | undefined
+  readonly #logger: RaftLogger | undefined
   readonly #sizeOf: EntrySize
   committed: number
   /** The highest index that has been handed to the application to apply. */
@@ -56,7 +56,7 @@ export class RaftLog {
   maybeAppend(
     prevIndex: number,
     prevTerm: number,
-    entries: readonly Entry[],
+    entries: readonly RaftLogEntry[],
     leaderCommit: number,
   ): number | undefined {
     if (!this.matchTerm(prevIndex, prevTerm)) return undefined
@@ -73,7 +73,7 @@ export class RaftLog {
     return last
   }
 
-  append(entries: readonly Entry[]): number {
+  append(entries: readonly RaftLogEntry[]): number {
     const first = entries[0]
     if (first === undefined) return this.lastIndex()
     if (first.index - 1 < this.committed) {
@@ -87,7 +87,7 @@ export class RaftLog {
    * Returns the index of the first of `entries` that is missing from this log or has a different
    * term in it, or 0 if all are present.
    */
-  #findConflict(entries: readonly Entry[]): number {
+  #findConflict(entries: readonly RaftLogEntry[]): number {
     const first = entries[0]
     if (first === undefined || first.index === this.lastIndex() + 1) return first?.index ?? 0
     for (const { index, term } of entries) {
@@ -124,7 +124,7 @@ export class RaftLog {
    * Returns the committed entries to apply next. They are limited to durable entries unless
    * `allowUnstable` is set.
    */
-  nextCommitted(allowUnstable: boolean): readonly Entry[] {
+  nextCommitted(allowUnstable: boolean): readonly RaftLogEntry[] {
     if (!this.hasNextCommitted(allowUnstable)) return NO_ENTRIES
     const available = this.maxApplyingSize - this.#applyingSize
     if (available <= 0) {
@@ -246,7 +246,7 @@ export class RaftLog {
     this.unstable.restore(snapshot)
   }
 
-  entries(from: number, maxSize: number): readonly Entry[] | StorageError {
+  entries(from: number, maxSize: number): readonly RaftLogEntry[] | StorageError {
     const last = this.lastIndex()
     return from > last ? NO_ENTRIES : this.slice(from, last + 1, maxSize)
   }
@@ -255,7 +255,7 @@ export class RaftLog {
    * Returns a copy of the entries in [lo, hi), limited to `maxSize`. A non-empty range always
    * yields at least one entry.
    */
-  slice(lo: number, hi: number, maxSize: number): readonly Entry[] | StorageError {
+  slice(lo: number, hi: number, maxSize: number): readonly RaftLogEntry[] | StorageError {
     if (lo > hi) panic(`invalid slice ${lo} > ${hi}`)
     if (lo < this.firstIndex()) return 'compacted'
     if (hi > this.lastIndex() + 1) {
@@ -272,7 +272,7 @@ export class RaftLog {
     return this.#limit([...stored, ...this.unstable.slice(offset, hi)], maxSize)
   }
 
-  #limit(entries: Entry[], maxSize: number): Entry[] {
+  #limit(entries: RaftLogEntry[], maxSize: number): RaftLogEntry[] {
     const count = limitSize(entries, 0, entries.length, maxSize, this.#sizeOf)
     return count === entries.length ? entries : entries.slice(0, count)
   }

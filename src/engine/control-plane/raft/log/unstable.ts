@@ -1,7 +1,7 @@
 import { panic } from '../invariant'
-import type { Logger } from '../logger'
+import type { RaftLogger } from '../logger'
 import { NO_ENTRIES } from '../message'
-import type { Entry, Snapshot } from '../types'
+import type { RaftLogEntry, Snapshot } from '../types'
 
 /**
  * The log entries, and possibly a snapshot, that are not yet in storage: etcd-io/raft's `unstable`.
@@ -17,10 +17,10 @@ export class Unstable {
   offset: number
   /** The first index that has not yet been handed to the application to write. */
   offsetInProgress: number
-  #entries: Entry[] = []
-  readonly #logger: Logger | undefined
+  #entries: RaftLogEntry[] = []
+  readonly #logger: RaftLogger | undefined
 
-  constructor(offset: number, logger: Logger | undefined) {
+  constructor(offset: number, logger: RaftLogger | undefined) {
     this.offset = offset
     this.offsetInProgress = offset
     this.#logger = logger
@@ -50,7 +50,7 @@ export class Unstable {
   }
 
   /** Returns a copy of the entries that have not yet been handed to the application to write. */
-  nextEntries(): readonly Entry[] {
+  nextEntries(): readonly RaftLogEntry[] {
     if (!this.hasNextEntries()) return NO_ENTRIES
     return this.#entries.slice(this.offsetInProgress - this.offset)
   }
@@ -106,7 +106,7 @@ export class Unstable {
     this.snapshotInProgress = false
   }
 
-  append(entries: readonly Entry[]): void {
+  append(entries: readonly RaftLogEntry[]): void {
     const from = entries[0]!.index
     if (from <= this.offset && this.#entries.length + this.offset !== from) {
       this.#logger?.info(`replace the unstable entries from index ${from}`)
@@ -124,7 +124,7 @@ export class Unstable {
   }
 
   /** Returns a copy of the entries in [lo, hi), all of which must be unstable. */
-  slice(lo: number, hi: number): Entry[] {
+  slice(lo: number, hi: number): RaftLogEntry[] {
     const upper = this.offset + this.#entries.length
     if (lo > hi) panic(`invalid unstable.slice ${lo} > ${hi}`)
     if (lo < this.offset || hi > upper) {

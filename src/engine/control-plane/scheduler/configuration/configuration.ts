@@ -15,11 +15,11 @@ import { defaultProfile } from '../profile'
 import { buildProfile, ignoredPluginSets, profileError } from './build-profile'
 import { decodeConfiguration } from './decode'
 import { schedulerFieldSupport } from './fields'
-import type { Configuration, LeaderElectionFields } from './types'
+import type { SchedulerConfig, LeaderElectionFields } from './types'
 import { validatePercentage, validateProfiles } from './validation'
 
 export interface LoadedConfiguration extends SchedulerSettings {
-  readonly clientConnection?: Configuration['clientConnection']
+  readonly clientConnection?: SchedulerConfig['clientConnection']
   /** The paths of the file's fields that have no effect. */
   readonly unsimulated?: readonly string[]
 }
@@ -96,7 +96,7 @@ function electionOf(
   return { ...timing, name, namespace }
 }
 
-function unsimulatedFields(file: Configuration): string[] {
+function unsimulatedFields(file: SchedulerConfig): string[] {
   const given = Object.entries(file)
   for (const { name, args = {} } of file.profiles?.flatMap((p) => p.pluginConfig ?? []) ?? []) {
     given.push([`${name}Args`, args])

@@ -2,12 +2,12 @@
 import { decodeValue } from '../../../api/schema/decode-value'
 import { goQuote } from '../../../std/go-text'
 import { duplicateKeysError, parseYaml } from '../../../std/yaml-text'
-import { argsTypes, type Configuration, configurationType, type PluginArgs } from './types'
+import { argsTypes, type SchedulerConfig, configurationType, type PluginArgs } from './types'
 
 const strictError = (errors: readonly string[]) => `strict decoding error: ${errors.join(', ')}`
 
 /** Returns kube-scheduler's error message if the text is invalid. */
-export function decodeConfiguration(text: string): Configuration | string {
+export function decodeConfiguration(text: string): SchedulerConfig | string {
   const parsed = parseYaml(text)
   if (!parsed.ok) return parsed.error
   const { value = {}, error, strict } = decodeValue(configurationType, parsed.value)
@@ -20,7 +20,7 @@ export function decodeConfiguration(text: string): Configuration | string {
   }
   let typeError: string | undefined
   const strictErrors = [duplicateKeysError(text) ?? [], strict].flat()
-  const configuration = value as Configuration
+  const configuration = value as SchedulerConfig
   const profiles = configuration.profiles?.map((profile, i) => ({
     ...profile,
     pluginConfig: profile.pluginConfig?.map(({ name = '', args }, j) => {

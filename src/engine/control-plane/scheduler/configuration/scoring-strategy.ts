@@ -2,7 +2,7 @@
 import { type ScoreStep, scoreMax } from '../framework'
 import type { PodInfo } from '../node-info'
 import type { Resources } from '../resources'
-import type { ScoringStrategy, Shape, Weighted } from './types'
+import type { ScoringStrategy, ScoreShape, Weighted } from './types'
 
 const defaultResources: readonly Weighted[] = [{ name: 'cpu' }, { name: 'memory' }]
 /** Converts the scores of a shape, which are from 0 to 10. */
@@ -17,7 +17,7 @@ function amountOf(resources: Resources, name: string): number {
 }
 
 /** Interpolates between the points of a shape: upstream's `BuildBrokenLinearFunction`. */
-function interpolate(shape: Shape, percent: number): number {
+function interpolate(shape: ScoreShape, percent: number): number {
   const points = shape.map(({ utilization: x = 0, score = 0 }) => ({ x, y: score * shapeScale }))
   const from = points.findLast(({ x }) => x < percent)
   const to = points.find(({ x }) => x >= percent)

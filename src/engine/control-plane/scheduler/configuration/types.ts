@@ -3,7 +3,7 @@
 import type { NodeAffinity, TopologySpreadConstraint } from '../../../api/generated/core-v1'
 import { configStruct, typeOf } from '../../../api/schema/schema'
 
-export interface Configuration {
+export interface SchedulerConfig {
   readonly parallelism?: number
   readonly leaderElection?: LeaderElectionFields
   readonly clientConnection?: Readonly<{ kubeconfig?: string; qps?: number; burst?: number }>
@@ -25,7 +25,7 @@ export interface LeaderElectionFields {
 
 export type Weighted = { readonly name?: string; readonly weight?: number }
 export type PluginSet = { readonly [list in 'enabled' | 'disabled']?: readonly Weighted[] }
-export type Shape = readonly { readonly utilization?: number; readonly score?: number }[]
+export type ScoreShape = readonly { readonly utilization?: number; readonly score?: number }[]
 
 export interface ProfileFields {
   readonly schedulerName?: string
@@ -37,7 +37,7 @@ export interface ProfileFields {
 export interface ScoringStrategy {
   readonly type?: string
   readonly resources?: readonly Weighted[]
-  readonly requestedToCapacityRatio?: { readonly shape?: Shape }
+  readonly requestedToCapacityRatio?: { readonly shape?: ScoreShape }
 }
 
 /** The simulated arguments of all plugins. Decoding leaves each plugin only its own. */

@@ -10,7 +10,7 @@ import {
   Path,
   required,
 } from '../../../api/machinery/field'
-import type { PluginArgs, ProfileFields, Shape } from './types'
+import type { PluginArgs, ProfileFields, ScoreShape } from './types'
 
 export function* validatePercentage(path: Path, value = 0): Generator<FieldError> {
   if (value >= 0 && value <= 100) return
@@ -85,7 +85,7 @@ export function* validateFitArgs(args: PluginArgs): Generator<FieldError> {
   else yield required(path, 'must be specified when type is RequestedToCapacityRatio')
 }
 
-function* validateShape(shape: Shape, path: string): Generator<FieldError> {
+function* validateShape(shape: ScoreShape, path: string): Generator<FieldError> {
   if (shape.length === 0) yield required(path, 'at least one point must be specified')
   for (const [i, { utilization = 0, score = 0 }] of shape.entries()) {
     const at = `${path}[${i}]`

@@ -2,11 +2,11 @@ import type { NodeSelector } from '../../../api/generated/core-v1'
 import type { AllocationResult, DeviceClass } from '../../../api/generated/resource-v1'
 import { groupBy } from '../../../std/group-by'
 import type { Lister } from '../listers'
-import { appliesTo, type Choice, locationOf } from './allocator'
+import { appliesTo, type DeviceChoice, locationOf } from './allocator'
 
 /** Builds a claim's `status.allocation` from the devices that were chosen for it on a node. */
 export function allocationResult(
-  choices: readonly Choice[],
+  choices: readonly DeviceChoice[],
   node: string,
   classes: Lister<DeviceClass>,
 ): AllocationResult {
@@ -33,7 +33,7 @@ export function allocationResult(
 }
 
 /** Upstream's `createNodeSelector`. Undefined if every node can access the devices. */
-function nodeSelectorOf(choices: readonly Choice[], node: string): NodeSelector | undefined {
+function nodeSelectorOf(choices: readonly DeviceChoice[], node: string): NodeSelector | undefined {
   if (choices.some((choice) => locationOf(choice).nodeName || choice.device.bindsToNode)) {
     const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }]
     return { nodeSelectorTerms: [{ matchFields }] }

@@ -37,7 +37,7 @@ export interface Alternative extends DeviceSubRequest {
   readonly rank?: number
 }
 
-export type Choice = PoolDevice & { readonly request: Alternative }
+export type DeviceChoice = PoolDevice & { readonly request: Alternative }
 
 export interface Inventory {
   readonly devices: readonly PoolDevice[]
@@ -75,7 +75,7 @@ export function requestsOf(claim: ResourceClaim): Alternative[][] {
 }
 
 /** Whether a constraint or a configuration applies to the request that a device was chosen for. */
-export function appliesTo({ requests = [] }: DeviceConstraint, { request }: Choice): boolean {
+export function appliesTo({ requests = [] }: DeviceConstraint, { request }: DeviceChoice): boolean {
   return requests.length === 0 || requests.some((name) => `${request.name}/`.startsWith(`${name}/`))
 }
 
@@ -89,7 +89,7 @@ export class Allocator {
   readonly #inventory: Inventory
   readonly #node: Node
   /** The result of `#candidates` for each request of the pod, so that CEL runs once per device. */
-  readonly #candidateCache = new Map<Alternative, Choice[]>()
+  readonly #candidateCache = new Map<Alternative, DeviceChoice[]>()
   #steps = 0
 
   constructor(inventory: Inventory, node: Node) {
@@ -98,7 +98,7 @@ export class Allocator {
   }
 
   /** Extends `chosen` with devices for all requests. Undefined if that is impossible. */
-  allocate(requests: readonly Alternative[][], chosen: Choice[] = []): Choice[] | undefined {
+  allocate(requests: readonly Alternative[][], chosen: DeviceChoice[] = []): DeviceChoice[] | undefined {
     const [alternatives, ...rest] = requests
     if (!alternatives) return chosen
     for (const request of alternatives) {
@@ -118,7 +118,7 @@ export class Allocator {
   }
 
   /** Yields `chosen` with each set of `count` candidates that can be added to it. */
-  *#combinations(candidates: Choice[], count: number, chosen: Choice[]): Generator<Choice[]> {
+  *#combinations(candidates: DeviceChoice[], count: number, chosen: DeviceChoice[]): Generator<DeviceChoice[]> {
     if (count === 0) return yield chosen
     if (++this.#steps > stepsMax) {
       this.error = `node ${this.#node.metadata.name}: timed out trying to allocate devices`
@@ -130,7 +130,7 @@ export class Allocator {
     }
   }
 
-  #canAdd(choice: Choice, chosen: readonly Choice[]): boolean {
+  #canAdd(choice: DeviceChoice, chosen: readonly DeviceChoice[]): boolean {
     const { id, device, request } = choice
     if (this.#inventory.allocatedIds.has(id) || chosen.some((each) => each.id === id)) return false
     const taints = device.taints?.filter(({ effect }) => effect !== 'None') ?? []
@@ -143,7 +143,7 @@ export class Allocator {
   }
 
   /** Returns the node's devices that the selectors of a request and of its class match. */
-  #candidates(request: Alternative): Choice[] {
+  #candidates(request: Alternative): DeviceChoice[] {
     const { deviceClassName, claim, selectors } = request
     const { devices, classes } = this.#inventory
     const classSelectors = classes.get(deviceClassName)?.spec?.selectors
@@ -167,7 +167,7 @@ function isAccessible(device: PoolDevice, node: Node): boolean {
   return allNodes || nodeName === node.metadata.name
 }
 
-function satisfies(constraint: DeviceConstraint, choice: Choice, others: Choice[]): boolean {
+function satisfies(constraint: DeviceConstraint, choice: DeviceChoice, others: DeviceChoice[]): boolean {
   if (!appliesTo(constraint, choice)) return true
   const { matchAttribute, distinctAttribute = '' } = constraint
   const [own, ...values] = [choice, ...others.filter((other) => appliesTo(constraint, other))].map(

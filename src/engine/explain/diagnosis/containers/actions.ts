@@ -5,7 +5,7 @@ import { curlyWord } from '../../../lab/diagnosis/wording'
 import type { DiagnosisContext } from '../context'
 import { missingProgram } from './container-errors'
 import type { PodContainer } from './containers'
-import { hiddenFile, type Mistake, volumeMistake } from './volume-mistakes'
+import { hiddenFile, type VolumeMistake, volumeMistake } from './volume-mistakes'
 
 const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|::1?)$/
 /** Matches the names that only the cluster's DNS resolves. */
@@ -16,7 +16,7 @@ export function actionMistake(
   context: DiagnosisContext,
   container: PodContainer,
   { probe, error }: { probe?: `${'readiness' | 'liveness' | 'startup'}Probe`; error?: string },
-): Mistake | undefined {
+): VolumeMistake | undefined {
   const { pod, spec, path } = container
   const { exec, httpGet, tcpSocket } = (probe ? spec[probe] : spec.lifecycle?.postStart) ?? {}
   const field = [...path, ...(probe ? [probe] : ['lifecycle', 'postStart'])]

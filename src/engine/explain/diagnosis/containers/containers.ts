@@ -13,7 +13,7 @@ import { behaviorAnnotation, parseBehavior } from '../../../lab/calls/behavior'
 import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
 import { type Micros, seconds } from '../../../sim/time'
 import { itemsAt } from '../../references/reference'
-import type { ObjectStore } from '../object-store'
+import type { IndexedObjects } from '../object-store'
 
 /** A server that answers wrongly, or listens on other ports, has finished starting after this long. */
 export const answerTime = seconds(5)
@@ -95,7 +95,7 @@ export function resourceFields(
 
 /** Returns the keys of the ConfigMaps that a container mounts, each with its text. */
 export function mountedFiles(
-  objects: ObjectStore,
+  objects: IndexedObjects,
   { pod, spec }: PodContainer,
 ): readonly { map: ConfigMap; key: string; text: string }[] {
   return (pod.spec.volumes ?? [])

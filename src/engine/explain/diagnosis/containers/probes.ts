@@ -20,9 +20,9 @@ import {
 import { lastErrorIn, recentLog, shortenLine } from './log-lines'
 import { missingPage } from './missing-files'
 import { namedPortSource } from './named-ports'
-import { hiddenListener, type Mistake, volumeMistake } from './volume-mistakes'
+import { hiddenListener, type VolumeMistake, volumeMistake } from './volume-mistakes'
 
-export type ProbeKind = 'readiness' | 'liveness' | 'startup'
+export type ProbeName = 'readiness' | 'liveness' | 'startup'
 
 /** The kubelet syncs a pod again after this long or more, which restarts a readiness probe's ticker. */
 const resyncSeconds = 60
@@ -45,7 +45,7 @@ export function portOf(
 export function probeFailure(
   context: DiagnosisContext,
   container: PodContainer,
-  kind: ProbeKind,
+  kind: ProbeName,
 ): { readonly verdict: Verdict; readonly isCertain: boolean } {
   const { pod, spec, path } = container
   const probe = spec[`${kind}Probe`] ?? {}
@@ -62,7 +62,7 @@ export function probeFailure(
     const source = context.podSource(pod, [...path, `${kind}Probe`, ...field])
     return { isCertain, verdict: stuck({ ...base, detail }, source, message) }
   }
-  const blame = ({ reason, fix, source }: Mistake, lead = '') => ({
+  const blame = ({ reason, fix, source }: VolumeMistake, lead = '') => ({
     isCertain: true,
     verdict: stuck({ ...base, detail: `${lead}, because ${reason}`, fix }, source, message),
   })

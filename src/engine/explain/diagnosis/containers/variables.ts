@@ -8,11 +8,11 @@ import { redactedValue } from '../../../lab/host/attachment'
 import { decodeBase64 } from '../../../std/base64'
 import { isText, isUnencodedText } from '../../../std/unencoded-text'
 import type { DiagnosisContext } from '../context'
-import type { ObjectStore } from '../object-store'
+import type { IndexedObjects } from '../object-store'
 import { fieldSource, remark } from '../verdict'
 import { type PodContainer, podContainers } from './containers'
 
-export function callerOf(objects: ObjectStore, { pod, spec }: PodContainer): Caller {
+export function callerOf(objects: IndexedObjects, { pod, spec }: PodContainer): Caller {
   const { namespace = 'default' } = pod.metadata
   return {
     namespace,

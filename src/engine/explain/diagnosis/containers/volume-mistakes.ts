@@ -12,7 +12,7 @@ import { lastErrorLine } from './log-lines'
 import { mountAt } from './missing-files'
 
 /** A wrong field. `reason` follows "because", and `fix` says in sentences what to write. */
-export type Mistake = { readonly reason: string; readonly fix: string; readonly source: Source }
+export type VolumeMistake = { readonly reason: string; readonly fix: string; readonly source: Source }
 
 const missingError =
   /no such file|not found|enoent|not exist|no module|(not|n't|unable to) (find|open|access|import|load|cd)/i
@@ -22,7 +22,7 @@ const fileNames =
 
 export const crashFor = (
   { spec }: PodContainer,
-  { source, ...words }: Mistake,
+  { source, ...words }: VolumeMistake,
   message?: string,
 ): Verdict => stuck({ type: 'crashesBecause', container: spec.name, ...words }, source, message)
 
@@ -31,7 +31,7 @@ export function hiddenFile(
   context: DiagnosisContext,
   container: PodContainer,
   names: readonly string[],
-): Mistake | undefined {
+): VolumeMistake | undefined {
   const { pod, spec, path } = container
   const file = names
     .flatMap((name) => context.machinery?.hiddenFiles(pod, spec.name, name) ?? [])
@@ -46,7 +46,7 @@ export function hiddenFile(
 }
 
 /** Undefined unless a pod has no open port, and a volume hides the configuration that opens `port`. */
-export function hiddenListener(context: DiagnosisContext, pod: Pod, port = 0): Mistake | undefined {
+export function hiddenListener(context: DiagnosisContext, pod: Pod, port = 0): VolumeMistake | undefined {
   const { machinery, objects } = context
   if (!machinery || machinery.openPorts(pod).length > 0) return undefined
   for (const container of podContainers(pod)) {
@@ -71,7 +71,7 @@ export function volumeMistake(
   context: DiagnosisContext,
   container: PodContainer,
   output = '',
-): Mistake | undefined {
+): VolumeMistake | undefined {
   // nginx ends an error with the request, or with the file that refers to the missing one.
   const last = lastErrorLine(output)?.replace(/, client: .*| in \/\S+:\d+$/, '') ?? ''
   if (/permission denied|permissions deny/i.test(last)) return deniedMode(context, container, last)

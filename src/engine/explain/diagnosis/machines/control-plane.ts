@@ -2,7 +2,7 @@
 
 import type { Cause } from '../../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
-import type { Origin } from '../../../lab/diagnosis/process-faults'
+import type { FaultOrigin } from '../../../lab/diagnosis/process-faults'
 import { apiEndpointOf } from '../../../lab/machine-roles'
 import { isCutBetween, type Quorum, quorumOf, voters } from '../../../lab/quorum'
 import type { MachineRole } from '../../../lab/state'
@@ -154,7 +154,7 @@ function etcdVerdict(
 }
 
 /** Returns the first process that is stuck for a known reason. Undefined if there is none. */
-function originAmong(verdicts: readonly (Verdict | undefined)[]): Origin | undefined {
+function originAmong(verdicts: readonly (Verdict | undefined)[]): FaultOrigin | undefined {
   const downs = verdicts.flatMap((one) =>
     one?.cause?.type === 'processDown' && !one.cause.isReturning ? one.cause : [],
   )
@@ -171,7 +171,7 @@ function originAmong(verdicts: readonly (Verdict | undefined)[]): Origin | undef
 }
 
 /** Adds to a verdict of the control plane the process with which its trouble begins, if any. */
-function withOrigin(verdict: Verdict, origin: Origin | undefined): Verdict {
+function withOrigin(verdict: Verdict, origin: FaultOrigin | undefined): Verdict {
   if (!origin) return verdict
   return stuck(
     { ...verdict.cause, origin } as Cause,
@@ -184,7 +184,7 @@ function withOrigin(verdict: Verdict, origin: Origin | undefined): Verdict {
 function misplacedServer(
   context: DiagnosisContext,
   masters: readonly string[],
-): Origin | undefined {
+): FaultOrigin | undefined {
   const verdicts = masters.map((id) => probeVerdict(context, id, ['kube-apiserver']))
   return verdicts.every(Boolean) ? originAmong(verdicts) : undefined
 }

@@ -4,7 +4,7 @@ import { seconds } from '../../../sim/time'
 import { etcdErrorIn } from '../containers/log-lines'
 import type { DiagnosisContext } from '../context'
 
-export type Outlook = 'running' | 'returning' | 'down'
+export type ProcessOutlook = 'running' | 'returning' | 'down'
 
 /** All of a machine's components have started this long after its boot. */
 const bootTime = seconds(45)
@@ -24,7 +24,7 @@ export function willHavePower(context: DiagnosisContext, id: string): boolean {
   return power === 'on' || power === 'booting' || isRepaired
 }
 
-export function outlookOf(context: DiagnosisContext, id: string, name: string): Outlook {
+export function outlookOf(context: DiagnosisContext, id: string, name: string): ProcessOutlook {
   const { machinery, now } = context
   const machine = context.machine(id)
   if (!machine || !machinery) return 'down'

@@ -3,7 +3,7 @@
 import type { Container, Service } from '../../../api/generated/core-v1'
 
 import { callsAnnotation } from '../../../lab/calls/annotation'
-import type { Call, CallSource } from '../../../lab/calls/call'
+import type { ServiceCall, CallSource } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
 import { mayCreate } from '../../../lab/calls/operators'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
@@ -18,7 +18,7 @@ import {
 } from '../containers/containers'
 import { callerOf, variableSource } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
-import type { ObjectStore } from '../object-store'
+import type { IndexedObjects } from '../object-store'
 import { inherit, stuck, worst } from '../verdict'
 import { dnsService } from './dns-service'
 import { serverCallVerdict } from './failed-calls'
@@ -29,7 +29,7 @@ import { readySince } from './ready-since'
  * The calls of each container's spec, with the lists of objects that they were found in. Keyed weakly,
  * because a search takes about a millisecond, and its inputs rarely change.
  */
-const callsCache = new WeakMap<Container, { lists: readonly unknown[]; calls: readonly Call[] }>()
+const callsCache = new WeakMap<Container, { lists: readonly unknown[]; calls: readonly ServiceCall[] }>()
 
 /** Matches the commands with which scripts wait for a host, and captures its name. */
 const hostCheck =
@@ -44,7 +44,7 @@ const newBusybox = /(^|\/)(busybox(?!:1\.(1\d|2[0-8])\b)|alpine(?!:3\.(\d|10)\b)
 export function requiredCalls(
   { objects }: DiagnosisContext,
   container: PodContainer,
-): readonly Call[] {
+): readonly ServiceCall[] {
   const { spec } = container
   const services = objects.list<Service>('Service')
   const lists = [services, objects.list('ConfigMap'), objects.list('Secret')]
@@ -53,7 +53,7 @@ export function requiredCalls(
   const found = findCalls(callerOf(objects, container), services).filter(
     ({ isOptional, target }) => !isOptional && target.type !== 'not simulated',
   )
-  const isNew = (call: Call) => !found.some(({ host }) => host.split('.')[0] === call.host)
+  const isNew = (call: ServiceCall) => !found.some(({ host }) => host.split('.')[0] === call.host)
   const calls = [
     ...found,
     ...[...checkedHosts(objects, container), ...namedServices(objects, container)].filter(isNew),
@@ -63,10 +63,10 @@ export function requiredCalls(
 }
 
 function callTo(
-  objects: ObjectStore,
+  objects: IndexedObjects,
   { namespace, name }: { namespace: string; name: string },
   source: Pick<Extract<CallSource, { path: unknown }>, 'path' | 'from'>,
-): Call {
+): ServiceCall {
   const type = objects.get('Service', `${namespace}/${name}`) ? 'service' : 'missing'
   const target = { type, namespace, name } as const
   return {
@@ -79,7 +79,7 @@ function callTo(
 }
 
 /** Returns the Services that a container's script waits for. */
-function checkedHosts(objects: ObjectStore, { pod, spec }: PodContainer): readonly Call[] {
+function checkedHosts(objects: IndexedObjects, { pod, spec }: PodContainer): readonly ServiceCall[] {
   const { namespace = 'default' } = pod.metadata
   return [...commandLineOf(spec).matchAll(hostCheck)].flatMap(([, name = '', rest]) => {
     const isLocal = !rest || rest.startsWith('.$') || rest.startsWith(`.${namespace}`)
@@ -89,7 +89,7 @@ function checkedHosts(objects: ObjectStore, { pod, spec }: PodContainer): readon
 }
 
 /** Returns the existing Services whose full names are in the files of a program that isn't guessed. */
-function namedServices(objects: ObjectStore, container: PodContainer): readonly Call[] {
+function namedServices(objects: IndexedObjects, container: PodContainer): readonly ServiceCall[] {
   return (isStandIn(container.spec) ? [] : mountedFiles(objects, container))
     .flatMap(({ map, key, text }) =>
       Array.from(
@@ -106,11 +106,11 @@ function namedServices(objects: ObjectStore, container: PodContainer): readonly 
 }
 
 /** Undefined if the call's Service doesn't exist. */
-export function serviceOf({ objects }: DiagnosisContext, { target }: Call): Service | undefined {
+export function serviceOf({ objects }: DiagnosisContext, { target }: ServiceCall): Service | undefined {
   return 'name' in target ? objects.get('Service', `${target.namespace}/${target.name}`) : undefined
 }
 
-function callSource(context: DiagnosisContext, container: PodContainer, { source }: Call): Source {
+function callSource(context: DiagnosisContext, container: PodContainer, { source }: ServiceCall): Source {
   const { pod, path } = container
   if (source.type === 'annotation') {
     return context.podSource(pod, ['metadata', 'annotations', callsAnnotation])

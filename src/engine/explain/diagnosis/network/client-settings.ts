@@ -8,7 +8,7 @@ import { variableSource, variablesIn } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 
 /** Why a call has failed, in complete sentences, and the field that is most likely wrong. */
-export interface Finding {
+export interface ClientFinding {
   readonly reason: string
   readonly source: Source | undefined
 }
@@ -38,7 +38,7 @@ export function missingSetting(
   context: DiagnosisContext,
   container: PodContainer,
   setting: keyof typeof settings,
-): Finding | undefined {
+): ClientFinding | undefined {
   const { pod, spec, path } = container
   const { names, references } = settings[setting]
   const line = commandLineOf(spec)

@@ -27,7 +27,7 @@ import { outlookOf } from '../machines/processes'
 import { fieldSource, machineSource, stuck, waiting, worst } from '../verdict'
 
 /** An endpoint that gets requests. */
-export interface Backend {
+export interface ServingEndpoint {
   /** Undefined if the endpoint isn't a pod's, or its pod is gone. */
   readonly pod: Pod | undefined
   readonly machine: string
@@ -40,7 +40,7 @@ export interface Backend {
 
 interface PortBackends {
   readonly port: ServicePort | undefined
-  readonly backends: readonly Backend[]
+  readonly backends: readonly ServingEndpoint[]
 }
 
 export function backendsOf(
@@ -50,7 +50,7 @@ export function backendsOf(
     port,
     slices,
   }: { readonly port: ServicePort | undefined; readonly slices: readonly EndpointSlice[] },
-): readonly Backend[] {
+): readonly ServingEndpoint[] {
   const { objects } = context
   const { spec } = service
   return slices.flatMap(({ endpoints, ports }) => {
@@ -73,8 +73,8 @@ export function backendsOf(
 function withReceiver(
   { objects, machinery }: DiagnosisContext,
   service: Service,
-  backend: Backend,
-): Backend {
+  backend: ServingEndpoint,
+): ServingEndpoint {
   if (!machinery || !Number.isFinite(machinery.disturbedAt())) return backend
   const receives = (pod: Pod) => machinery.hasAddress(pod, backend.ip)
   if (backend.pod && receives(backend.pod)) return backend
@@ -101,7 +101,7 @@ export function nodeViews(context: DiagnosisContext): { connected: string[]; out
   return views
 }
 
-export const isAlive = (machinery: Machinery, { pod, ip }: Backend): boolean =>
+export const isAlive = (machinery: Machinery, { pod, ip }: ServingEndpoint): boolean =>
   pod !== undefined && machinery.runs(pod) && machinery.hasAddress(pod, ip)
 
 /** Finds requests that a worker sends to a pod which doesn't run, or which it can't reach. */
@@ -113,9 +113,9 @@ export function deliveryVerdict(
   const { machinery } = context
   if (!machinery) return undefined
   const { connected, outdated } = context.once(nodeViews)
-  const linkTo = (from: readonly string[], { machine }: Backend) =>
+  const linkTo = (from: readonly string[], { machine }: ServingEndpoint) =>
     context.once(cutPeers).has(machine) ? cutLink(context, from, [machine]) : undefined
-  const isDead = (backend: Backend) => !isAlive(machinery, backend)
+  const isDead = (backend: ServingEndpoint) => !isAlive(machinery, backend)
   const current = connected.length > 0 ? connected : outdated.slice(0, 1)
   const verdicts = backends.map((backend) => {
     const link = linkTo(current, backend)
@@ -128,7 +128,7 @@ export function deliveryVerdict(
   for (const machine of new Set(backends.map((one) => one.machine)))
     verdicts.push(forwardingVerdict(context, machine), cloudRouteVerdict(context, machine))
   // Most workers have the same rules, so each version of them is checked once.
-  const byVersion = new Map<string, { own: readonly Backend[]; isBroken: boolean }>()
+  const byVersion = new Map<string, { own: readonly ServingEndpoint[]; isBroken: boolean }>()
   const misroutes = (machine: string) => {
     const slices = machinery.slicesOn(machine, keyOf(service))
     const version = slices.map(({ metadata }) => metadata.resourceVersion).join()
@@ -170,7 +170,7 @@ function withAllDead(verdicts: readonly (Verdict | undefined)[]): Verdict | unde
 
 function deadVerdict(
   context: DiagnosisContext,
-  { machine, stranger }: Backend,
+  { machine, stranger }: ServingEndpoint,
   trouble: Verdict | undefined,
 ): Verdict {
   const { api, controllers } = controlPlaneOf(context)
@@ -203,7 +203,7 @@ export function listenerVerdict(
   const { machinery } = context
   if (!machinery || port.protocol === 'SCTP') return undefined
   const running = backends.filter(({ pod }) => pod && machinery.runs(pod))
-  const listens = (backend: Backend) => isListening(machinery, backend, port)
+  const listens = (backend: ServingEndpoint) => isListening(machinery, backend, port)
   const deaf = running.filter((backend) => !listens(backend))
   if (deaf.length === 0) return undefined
   const serving = new Set(running.filter(listens).map(({ pod }) => context.workloadOf(pod as Pod)))
@@ -222,7 +222,7 @@ export function listenerVerdict(
 /** A stand-in opens each of its ports for TCP, also one that is declared as UDP. */
 export function isListening(
   machinery: Machinery,
-  backend: Backend,
+  backend: ServingEndpoint,
   { protocol = 'TCP' }: ServicePort,
 ): boolean {
   const { pod, targetPort = 0 } = backend
@@ -248,10 +248,10 @@ function hasDefaultTargetPort({ metadata, spec }: Service): boolean {
 function deafVerdict(
   context: DiagnosisContext,
   service: Service,
-  { port, backend, isStranger }: { port: ServicePort; backend: Backend; isStranger: boolean },
+  { port, backend, isStranger }: { port: ServicePort; backend: ServingEndpoint; isStranger: boolean },
 ): Verdict {
   const machinery = context.machinery as Machinery
-  const { pod, targetPort = 0 } = backend as Backend & { readonly pod: Pod }
+  const { pod, targetPort = 0 } = backend as ServingEndpoint & { readonly pod: Pod }
   const { name, deletionTimestamp } = pod.metadata
   if (deletionTimestamp || machinery.isStopping(pod))
     return waiting({ type: 'stopping', pod: name }, 'controller')

@@ -17,7 +17,7 @@ import type { FieldPath, Source } from '../../../lab/diagnosis/diagnosis'
 import { commandFields, type PodContainer } from '../containers/containers'
 import type { DiagnosisContext } from '../context'
 import { nameOf } from '../verdict'
-import type { Finding } from './client-settings'
+import type { ClientFinding } from './client-settings'
 
 const rbacKinds = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']
 const accountField = ['spec', 'serviceAccountName']
@@ -37,7 +37,7 @@ export function forbiddenFinding(
   context: DiagnosisContext,
   container: PodContainer,
   { status, refusal = '' }: FailedCall,
-): Finding | undefined {
+): ClientFinding | undefined {
   const { pod } = container
   const { namespace } = pod.metadata
   const { serviceAccountName: name = 'default' } = pod.spec
@@ -80,7 +80,7 @@ function bindingMistake(
   context: DiagnosisContext,
   pod: Pod,
   { user, access }: RefusedRequest,
-): Finding | undefined {
+): ClientFinding | undefined {
   const policy = policyOf(context.once(rbacObjects))
   const scopes = [...new Set([access.namespace, ''])]
   const hasRule = (binding: Binding) =>
@@ -104,7 +104,7 @@ function subjectMistake(
   context: DiagnosisContext,
   pod: Pod,
   binding: Binding,
-): Finding | undefined {
+): ClientFinding | undefined {
   const { objects } = context
   const { namespace } = pod.metadata
   const { subjects = [], metadata } = binding

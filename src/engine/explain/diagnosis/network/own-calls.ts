@@ -13,7 +13,7 @@ import { commandLineOf, type PodContainer, podContainers } from '../containers/c
 import { missingServedPage } from '../containers/missing-files'
 import { type DiagnosisContext, timeTolerance } from '../context'
 import { remark, stuck } from '../verdict'
-import { type Finding, missingSetting } from './client-settings'
+import { type ClientFinding, missingSetting } from './client-settings'
 import { callVerdict, serviceAt, servingPod } from './failed-calls'
 import { forbiddenFinding } from './forbidden-calls'
 import { callBlocker, lookupBlocker } from './policy-blocks'
@@ -75,7 +75,7 @@ export function endingCallVerdict(
 }
 
 /** `policy` is undefined unless that NetworkPolicy has dropped the call. */
-type Failure = Finding & { readonly target: string; readonly policy?: string }
+type Failure = ClientFinding & { readonly target: string; readonly policy?: string }
 
 function firstFailure(
   context: DiagnosisContext,
@@ -102,7 +102,7 @@ function failureOf(
   call: FailedCall,
 ): Failure | undefined {
   const { host, status, refusal } = call
-  const to = (target: string, found: Finding | undefined) => found && { ...found, target }
+  const to = (target: string, found: ClientFinding | undefined) => found && { ...found, target }
   if (status && refusal) return to('the API server', forbiddenFinding(context, container, call))
   const service = serviceAt(context, container.pod, host)
   if (status) return to(host, service && pageFinding(context, service, call))
@@ -137,7 +137,7 @@ function addressFinding(
   context: DiagnosisContext,
   container: PodContainer,
   call: FailedCall,
-): Finding | undefined {
+): ClientFinding | undefined {
   const { host, error, refusal, isSocket } = call
   const { cause, source } = callVerdict(context, container, call) ?? {}
   const isUnknownName = error === 'name' && !serviceAt(context, container.pod, host)
@@ -179,7 +179,7 @@ function pageFinding(
   context: DiagnosisContext,
   service: Service,
   { status, path = '/', at }: FailedCall,
-): Finding | undefined {
+): ClientFinding | undefined {
   const pod = servingPod(context, service)
   if (!pod || readySince(context, service) > at) return undefined
   const page = missingServedPage(context, pod, { path, status })

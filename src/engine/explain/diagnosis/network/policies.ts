@@ -16,7 +16,7 @@ import type { DiagnosisContext } from '../context'
 import { stuck } from '../verdict'
 import { workloadsOf } from '../workloads/workload-list'
 import { requiredCalls, serviceOf } from './calls'
-import type { Backend } from './endpoints'
+import type { ServingEndpoint } from './endpoints'
 import { callBlocker, lookupBlocker } from './policy-blocks'
 
 interface Caller {
@@ -74,7 +74,7 @@ function callsPort({ port, usesDns }: Caller, servicePort: ServicePort): boolean
 export function policyVerdict(
   context: DiagnosisContext,
   service: Service,
-  { port, backend }: { readonly port: ServicePort; readonly backend: Backend },
+  { port, backend }: { readonly port: ServicePort; readonly backend: ServingEndpoint },
 ): Verdict | undefined {
   const { machinery, objects } = context
   if (!machinery || !backend.pod || objects.list('NetworkPolicy').length === 0) return undefined

@@ -26,7 +26,7 @@ import { sliceWait } from '../workloads/slice-wait'
 import { workloadsOf } from '../workloads/workload-list'
 import { dnsService } from './dns-service'
 import {
-  type Backend,
+  type ServingEndpoint,
   backendsOf,
   deliveryVerdict,
   isAlive,
@@ -111,7 +111,7 @@ function portVerdict(
   const pods = backends.flatMap(({ pod }) => pod ?? [])
   const whole =
     loopingVerdict(context, pods) ??
-    (port && policyVerdict(context, service, { port, backend: backends[0] as Backend }))
+    (port && policyVerdict(context, service, { port, backend: backends[0] as ServingEndpoint }))
   if (whole) return whole
   const verdict = worst([
     deliveryVerdict(context, service, { port, backends }),
@@ -119,7 +119,7 @@ function portVerdict(
     port && listenerVerdict(context, service, { port, backends }),
   ])
   const { machinery } = context
-  const serves = (one: Backend) =>
+  const serves = (one: ServingEndpoint) =>
     machinery && isAlive(machinery, one) && (!port || isListening(machinery, one, port))
   return verdict && backends.some(serves) ? { ...verdict, isPartial: true } : verdict
 }
@@ -128,7 +128,7 @@ function portVerdict(
 function unroutedCallerVerdict(
   context: DiagnosisContext,
   service: Service,
-  backends: readonly Backend[],
+  backends: readonly ServingEndpoint[],
 ): Verdict | undefined {
   const unrouted = context.once(unroutedNodes)
   if (unrouted.length === 0) return undefined

@@ -10,7 +10,7 @@ import {
   type Source,
   type Verdict,
 } from '../../../lab/diagnosis/diagnosis'
-import type { Obstacle } from '../../../lab/diagnosis/scheduling-causes'
+import type { SchedulingObstacle } from '../../../lab/diagnosis/scheduling-causes'
 import { formatCount } from '../../../lab/explanations/words'
 import { minutes, seconds } from '../../../sim/time'
 import { groupBy } from '../../../std/group-by'
@@ -31,7 +31,7 @@ import {
   stateTaint,
   suitableNodes,
 } from './node-fit'
-import { type Filter, readVerdict } from './scheduler-verdict'
+import { type SchedulerFilter, readVerdict } from './scheduler-verdict'
 
 /** A scheduler that runs has answered by then. */
 const scheduleTime = seconds(15)
@@ -39,7 +39,7 @@ const scheduleTime = seconds(15)
 const provisionTime = minutes(15)
 
 /** The filters that depend on more than a node's labels, taints and room, with their fields. */
-const relationFields: { readonly [filter in Filter]?: FieldPath } = {
+const relationFields: { readonly [filter in SchedulerFilter]?: FieldPath } = {
   podAffinity: ['affinity', 'podAffinity'],
   antiAffinity: ['affinity', 'podAntiAffinity'],
   spreadLabel: ['topologySpreadConstraints', 0, 'topologyKey'],
@@ -198,7 +198,7 @@ function absentNodeVerdict(
     ? fieldSource(cordoned[0], ['spec', 'unschedulable'])
     : (nodeTrouble(context, first)?.source ?? machineSource(first))
   const suitable = new Set(suitableNodes(context, pod))
-  const obstacleOn = (node: Node): Obstacle => {
+  const obstacleOn = (node: Node): SchedulingObstacle => {
     if (!matchesNodeAffinity(node, pod.spec)) return 'labels'
     if (!suitable.has(node)) return lastingTaint(node, pod) ? 'taint' : 'volume'
     if (isDown(node)) return 'unavailable'

@@ -60,13 +60,13 @@ const filters = {
   ports: [/free ports/, 'has its port in use', 'have its port in use'],
 } as const
 
-export type Filter = keyof typeof filters
+export type SchedulerFilter = keyof typeof filters
 
 export interface SchedulerVerdict {
   /** The message without the result of preemption. */
   readonly summary: string
   /** The filters that rejected nodes. Empty if the pod was rejected before any node was checked. */
-  readonly filters: readonly Filter[]
+  readonly filters: readonly SchedulerFilter[]
   /** The reasons in plain words, to follow "because". */
   readonly clause: string
 }
@@ -79,7 +79,7 @@ export function readVerdict(message: string): SchedulerVerdict {
   const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(summary) ?? []
   const found = list.split(/, (?=\d)/).flatMap((part) => {
     const [, count = '', reason = ''] = /^(\d+) (?:node\(s\) )?(.*)$/.exec(part) ?? []
-    const filter = (Object.keys(filters) as Filter[]).find((one) => filters[one][0].test(reason))
+    const filter = (Object.keys(filters) as SchedulerFilter[]).find((one) => filters[one][0].test(reason))
     return filter ? [{ filter, count: Number(count) }] : []
   })
   // Masters are tainted in every cluster, so taints are mentioned only if they are the only reason.

@@ -21,13 +21,13 @@ import { nodeTrouble } from '../machines/machines'
 import { readySince } from '../network/ready-since'
 import { fieldSource, stuck } from '../verdict'
 
-export interface Refusal {
+export interface WorkloadRefusal {
   readonly workload: KubeObject
   /** The API server's message. */
   readonly message: string
 }
 
-interface Refused extends Refusal {
+interface Refused extends WorkloadRefusal {
   readonly namespace: string | undefined
   readonly spec: PodSpec
 }
@@ -215,7 +215,7 @@ const rules = [
 ]
 
 /** Undefined if the reason for the refusal is gone, so that the controller's next try may succeed. */
-export function refusalVerdict(context: DiagnosisContext, refusal: Refusal): Verdict | undefined {
+export function refusalVerdict(context: DiagnosisContext, refusal: WorkloadRefusal): Verdict | undefined {
   const { workload, message } = refusal
   const spec = templateOf(workload)?.spec ?? { containers: [] }
   const refused = { ...refusal, namespace: workload.metadata.namespace, spec }

@@ -14,7 +14,7 @@ import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } f
 import { type DownwardContext, podField, resourceFieldValue } from './downward-api'
 import { limitsOf } from './pod-resources'
 import { effectiveSecurityContext } from './security-context'
-import type { Environment } from './service-environment'
+import type { EnvVariables } from './service-environment'
 
 /**
  * The ConfigMaps and Secrets that a container's environment refers to, by name. Objects that were
@@ -29,7 +29,7 @@ export interface ConfigSources {
 export interface EnvironmentContext extends DownwardContext {
   readonly podIps: readonly string[]
   /** The Service environment variables. The container's own variables override them. */
-  readonly services: Environment
+  readonly services: EnvVariables
   readonly readEnvFile: (ref: FileKeySelector) => VariableValue
 }
 
@@ -37,7 +37,7 @@ export interface EnvironmentContext extends DownwardContext {
 export type VariableValue = string | undefined | { readonly error: string }
 
 export type EnvResult =
-  { readonly ok: true; readonly env: Environment } | { readonly ok: false; readonly error: string }
+  { readonly ok: true; readonly env: EnvVariables } | { readonly ok: false; readonly error: string }
 
 /**
  * The container annotation that holds the pod's termination grace period in seconds, for a kubelet
@@ -101,7 +101,7 @@ interface Scope {
 function variableValue(
   { pod, container, sources, context }: Scope,
   variable: EnvVar,
-  env: Environment,
+  env: EnvVariables,
 ): VariableValue {
   const { valueFrom } = variable
   if (!valueFrom) return expandEnvReferences(variable.value ?? '', env, context.services)
@@ -131,7 +131,7 @@ function variableValue(
  * Replaces each `$(NAME)` with its value in the first environment that defines it. `$$(NAME)` is an
  * escape, and undefined names are left as they are.
  */
-export function expandEnvReferences(text: string, ...environments: readonly Environment[]): string {
+export function expandEnvReferences(text: string, ...environments: readonly EnvVariables[]): string {
   if (!text.includes('$')) return text
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name: string | undefined) => {
     if (name === undefined) return '$'
@@ -144,7 +144,7 @@ export function containerConfig(
   pod: Pod,
   container: Container,
   attempt: number,
-  env: Environment,
+  env: EnvVariables,
   {
     hosts,
     mounts,

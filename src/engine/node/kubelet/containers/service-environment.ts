@@ -2,7 +2,7 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import { serviceSelects } from '../../../api/networking/service-selector'
 import type { Reflector } from '../../../client/reflector'
 
-export type Environment = { readonly [name: string]: string }
+export type EnvVariables = { readonly [name: string]: string }
 
 /**
  * Provides the environment variables by which containers find Services without DNS: those of their
@@ -11,7 +11,7 @@ export type Environment = { readonly [name: string]: string }
  */
 export class ServiceEnvironments {
   readonly #services: Reflector<Service>
-  readonly #byNamespace = new Map<string, Environment>()
+  readonly #byNamespace = new Map<string, EnvVariables>()
   #list: readonly Service[] | undefined
 
   constructor(services: Reflector<Service>) {
@@ -35,7 +35,7 @@ export class ServiceEnvironments {
    * Returns the Service variables for a pod in this namespace. `links` is the pod's
    * `enableServiceLinks`.
    */
-  forNamespace(namespace: string, links: boolean): Environment {
+  forNamespace(namespace: string, links: boolean): EnvVariables {
     const key = links ? namespace : ''
     let environment = this.#byNamespace.get(key)
     if (!environment) {
@@ -67,8 +67,8 @@ export class ServiceEnvironments {
  * Returns the variables of the `kubernetes` Service and of the namespace's Services that have a
  * cluster IP. An empty namespace selects only the former.
  */
-export function serviceVariables(services: Iterable<Service>, namespace: string): Environment {
-  const perService: Environment[] = []
+export function serviceVariables(services: Iterable<Service>, namespace: string): EnvVariables {
+  const perService: EnvVariables[] = []
   for (const service of services) {
     const { metadata, spec } = service
     const isApiServer = metadata.namespace === 'default' && metadata.name === 'kubernetes'
@@ -81,7 +81,7 @@ export function serviceVariables(services: Iterable<Service>, namespace: string)
   return environment
 }
 
-function variablesOf({ metadata, spec }: Service): Environment {
+function variablesOf({ metadata, spec }: Service): EnvVariables {
   const name = variableName(metadata.name)
   const ip = spec?.clusterIP ?? ''
   const host = ip.includes(':') ? `[${ip}]` : ip

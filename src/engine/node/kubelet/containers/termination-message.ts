@@ -1,6 +1,6 @@
 import type { Container } from '../../../api/generated/core-v1'
 import type { ContainerStatus, LogLine } from '../../runtime/cri'
-import type { PodView } from '../pod-view'
+import type { KubeletPod } from '../pod-view'
 
 const fileCharsMax = 4096
 const logLinesMax = 80
@@ -12,7 +12,7 @@ const logCharsMax = 2048
  * gets the tail of its log instead. The kubelet's `getTerminationMessage`.
  */
 export function terminationMessage(
-  view: PodView,
+  view: KubeletPod,
   { terminationMessagePolicy }: Container,
   { id, state, exitCode, message, terminationLog = '' }: ContainerStatus,
 ): string {

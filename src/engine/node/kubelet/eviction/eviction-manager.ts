@@ -3,11 +3,11 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { qosClass } from '../../../api/kinds/pod/qos'
 import { keyOf } from '../../../api/object'
 import { tolerates } from '../../../api/workloads/toleration'
-import { type Cause, unknownCause } from '../../../sim/causes'
+import { type EventCause, unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { Cri, NodeListener } from '../../runtime/cri'
-import type { Rejection } from '../admission'
+import type { AdmitRejection } from '../admission'
 import type { PodContext } from '../pod-context'
 import type { PodFailure } from '../pod-status'
 import { podUsage } from '../pod-usage'
@@ -16,12 +16,12 @@ import {
   conditionOf,
   nextPressure,
   noPressure,
-  type Observation,
+  type SignalObservation,
   observe,
   type PressureCondition,
   resourceOf,
 } from './pressure'
-import { type Candidate, evictionMessage, rankForEviction } from './ranking'
+import { type EvictionCandidate, evictionMessage, rankForEviction } from './ranking'
 import { reclaimDisk } from './reclaim'
 import {
   recordEviction,
@@ -71,7 +71,7 @@ export class EvictionManager implements NodeListener {
   /** The pods that have a limit on local storage. */
   readonly #limited = new Set<EvictablePod>()
   /** The step in which each of `conditions` last became true. */
-  readonly #causes = new Map<PressureCondition, Cause>()
+  readonly #causes = new Map<PressureCondition, EventCause>()
   #state = noPressure
   #isMonitoring = false
   /** Whether the disk's use has grown since the pods' own limits were last checked. */
@@ -113,7 +113,7 @@ export class EvictionManager implements NodeListener {
   }
 
   /** Returns why a new pod may not start under the node's pressure. Undefined if it may. */
-  admit(worker: EvictablePod): Rejection | undefined {
+  admit(worker: EvictablePod): AdmitRejection | undefined {
     if (this.conditions.length === 0 || isCritical(worker)) return undefined
     const { spec } = worker.pod
     const toleratesPressure = spec.tolerations?.some((one) => tolerates(one, memoryPressureTaint))
@@ -213,7 +213,7 @@ export class EvictionManager implements NodeListener {
     this.#host.onConditionsChange()
   }
 
-  #candidates(cri: Cri): (Candidate & { readonly worker: EvictablePod })[] {
+  #candidates(cri: Cri): (EvictionCandidate & { readonly worker: EvictablePod })[] {
     return [...this.#host.pods()]
       .filter(({ isActive }) => isActive)
       .map((worker) => ({
@@ -242,7 +242,7 @@ export class EvictionManager implements NodeListener {
   }
 
   /** Frees what the node can do without, and evicts one pod if that isn't enough. */
-  #reclaim(cri: Cri, starved: Observation): readonly EvictablePod[] {
+  #reclaim(cri: Cri, starved: SignalObservation): readonly EvictablePod[] {
     const { env, recorder, policy, node } = this.#host
     const { signal, gracePeriod } = starved.threshold
     const resource = resourceOf(signal)

@@ -5,7 +5,7 @@ import { podAmounts } from '../../../api/workloads/pod-resources'
 import type { PodUsage } from '../pod-usage'
 import { containersOf, initContainersOf, isSidecar } from '../pod-view'
 
-export interface Violation {
+export interface StorageViolation {
   readonly message: string
   readonly usedBytes: number
   readonly limitBytes: number
@@ -19,7 +19,7 @@ export function hasStorageLimit(pod: Pod): boolean {
 }
 
 /** Returns the first limit that a pod exceeds. Undefined if it is within all of them. */
-export function findViolation(pod: Pod, usage: PodUsage): Violation | undefined {
+export function findViolation(pod: Pod, usage: PodUsage): StorageViolation | undefined {
   const checks: [usedBytes: number, limit: string | number | undefined, message: string][] = []
   for (const { name, emptyDir } of pod.spec.volumes ?? []) {
     const limit = emptyDir?.sizeLimit

@@ -2,12 +2,12 @@
 // eviction manager's `synchronize`.
 import type { Micros } from '../../../sim/time'
 import type { NodeUsage } from '../../runtime/cri'
-import { bytesOf, type EvictionPolicy, type Signal, signals, type Threshold } from './thresholds'
+import { bytesOf, type EvictionPolicy, type EvictionSignal, signals, type Threshold } from './thresholds'
 
 export type PressureCondition = 'MemoryPressure' | 'DiskPressure'
 export type StarvedResource = 'memory' | 'ephemeral-storage'
 
-export interface Observation {
+export interface SignalObservation {
   readonly threshold: Threshold
   readonly availableBytes: number
   readonly thresholdBytes: number
@@ -19,15 +19,15 @@ export interface PressureState {
   /** When a threshold of each of the node's true conditions was last met. */
   readonly lastMetAt: ReadonlyMap<PressureCondition, Micros>
   /** The thresholds that have been met for their grace period, in the order of the policy. */
-  readonly starved: readonly Observation[]
+  readonly starved: readonly SignalObservation[]
 }
 
 export const noPressure: PressureState = { metSince: new Map(), lastMetAt: new Map(), starved: [] }
 
-export const resourceOf = (signal: Signal): StarvedResource =>
+export const resourceOf = (signal: EvictionSignal): StarvedResource =>
   signals[signal] === 'disk' ? 'ephemeral-storage' : 'memory'
 
-export const conditionOf = (signal: Signal): PressureCondition =>
+export const conditionOf = (signal: EvictionSignal): PressureCondition =>
   signals[signal] === 'disk' ? 'DiskPressure' : 'MemoryPressure'
 
 /** Returns the observation of a threshold. Undefined if the threshold isn't met. */
@@ -35,7 +35,7 @@ export function observe(
   threshold: Threshold,
   usage: NodeUsage,
   withMinReclaim = false,
-): Observation | undefined {
+): SignalObservation | undefined {
   const { capacityBytes, usedBytes } = usage[signals[threshold.signal]]
   const availableBytes = Math.max(0, capacityBytes - usedBytes)
   const thresholdBytes = bytesOf(threshold.value, capacityBytes)
@@ -54,7 +54,7 @@ export function nextPressure(
   const lastMetAt = new Map(
     [...before.lastMetAt].filter(([, at]) => now - at < policy.transitionPeriod),
   )
-  const starved: Observation[] = []
+  const starved: SignalObservation[] = []
   for (const threshold of policy.thresholds) {
     const wasStarved = before.starved.some((observed) => observed.threshold === threshold)
     const observation = observe(threshold, usage, wasStarved)

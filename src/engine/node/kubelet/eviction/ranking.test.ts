@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
-import { type Candidate, rankForEviction } from './ranking'
+import { type EvictionCandidate, rankForEviction } from './ranking'
 
-function candidate(name: string, [used, request, priority]: readonly number[]): Candidate {
+function candidate(name: string, [used, request, priority]: readonly number[]): EvictionCandidate {
   const containers = [{ name, resources: { requests: { memory: `${request}` } } }]
   const pod = { metadata: { name }, spec: { priority, containers } } as unknown as Pod
   const usage = { memoryBytes: used ?? 0, ephemeralBytes: 0, containers: [], emptyDirs: new Map() }
@@ -18,6 +18,6 @@ it('ranks by use above the request, then priority, then the amount above the req
     candidate('within its request', [1_000, 1_000, -5]),
     candidate('far below', [10, 1_000, -5]),
   ]
-  const names = (list: readonly Candidate[]) => list.map(({ pod }) => pod.metadata.name)
+  const names = (list: readonly EvictionCandidate[]) => list.map(({ pod }) => pod.metadata.name)
   expect(names(rankForEviction(expected.toReversed(), 'memory'))).toEqual(names(expected))
 })

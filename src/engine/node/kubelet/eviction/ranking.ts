@@ -10,9 +10,9 @@ import {
 import { podAmounts } from '../../../api/workloads/pod-resources'
 import type { PodUsage } from '../pod-usage'
 import { containersOf, initContainersOf } from '../pod-view'
-import { type Observation, resourceOf, type StarvedResource } from './pressure'
+import { type SignalObservation, resourceOf, type StarvedResource } from './pressure'
 
-export interface Candidate {
+export interface EvictionCandidate {
   readonly pod: Pod
   /** Undefined if the pod isn't running. */
   readonly usage: PodUsage | undefined
@@ -28,7 +28,7 @@ export interface Standing {
  * Sorts pods into the order of eviction: those that use more than they requested, then the lowest
  * priority, then the most use above the request. The QoS class itself plays no part.
  */
-export function rankForEviction<T extends Candidate>(
+export function rankForEviction<T extends EvictionCandidate>(
   candidates: readonly T[],
   resource: StarvedResource,
 ): (T & Standing)[] {
@@ -44,7 +44,7 @@ export function rankForEviction<T extends Candidate>(
     )
 }
 
-function standingOf({ pod, usage }: Candidate, resource: StarvedResource): Standing {
+function standingOf({ pod, usage }: EvictionCandidate, resource: StarvedResource): Standing {
   const request = podAmounts(pod.spec, 'requests').get(resource)
   return {
     usedBytes: (resource === 'memory' ? usage?.memoryBytes : usage?.ephemeralBytes) ?? 0,
@@ -58,7 +58,7 @@ const formatBytes = (bytes: number): string => formatQuantity(quantityOf(bytes, 
 const formatPages = (bytes: number, round: (pages: number) => number): string =>
   formatBytes(round(bytes / 4_096) * 4_096)
 
-export function evictionMessage({ pod, usage }: Candidate, observation: Observation): string {
+export function evictionMessage({ pod, usage }: EvictionCandidate, observation: SignalObservation): string {
   const { threshold, thresholdBytes, availableBytes } = observation
   const resource = resourceOf(threshold.signal)
   let message = `The node was low on resource: ${resource}. `

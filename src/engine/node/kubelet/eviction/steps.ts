@@ -2,19 +2,19 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { type EvictionDetail, type PressureDetail, stepObject } from '../../../client/causes'
 import { explain, formatSeconds } from '../../../client/decisions'
-import { type Cause, unknownCause } from '../../../sim/causes'
+import { type EventCause, unknownCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Micros } from '../../../sim/time'
 import { containerStartKey } from '../../runtime/cri'
 import type { PodUsage } from '../pod-usage'
-import type { Violation } from './local-storage'
+import type { StorageViolation } from './local-storage'
 import {
-  type Observation,
+  type SignalObservation,
   type PressureCondition,
   resourceOf,
   type StarvedResource,
 } from './pressure'
-import type { Candidate, Standing } from './ranking'
+import type { EvictionCandidate, Standing } from './ranking'
 
 const resourceNames = { memory: 'memory', 'ephemeral-storage': 'disk space' }
 
@@ -29,7 +29,7 @@ export function startCause(
   { causes }: ProcessEnv,
   usage: PodUsage | undefined,
   resource: StarvedResource,
-): Cause {
+): EventCause {
   const field = resource === 'memory' ? 'workingSetBytes' : 'rootfsBytes'
   const [largest] = [...(usage?.containers ?? [])].sort((a, b) => b[field] - a[field])
   return largest ? causes.find(containerStartKey(largest.id)) : unknownCause
@@ -38,9 +38,9 @@ export function startCause(
 function addNodeStep(
   env: ProcessEnv,
   node: string,
-  because: Cause,
+  because: EventCause,
   step: { verb: string; text: string; detail: object },
-): Cause {
+): EventCause {
   const object = { kind: 'Node', namespace: '', name: node }
   const action = { actor: 'kubelet', machine: env.self.machine, object, ...step }
   return env.causes.within(because, () => env.causes.add(action))
@@ -49,9 +49,9 @@ function addNodeStep(
 export function recordPressure(
   env: ProcessEnv,
   node: string,
-  { threshold, availableBytes, thresholdBytes }: Observation,
-  because: Cause,
-): Cause {
+  { threshold, availableBytes, thresholdBytes }: SignalObservation,
+  because: EventCause,
+): EventCause {
   const { signal } = threshold
   const available = `${formatSize(availableBytes)} of available ${resourceNames[resourceOf(signal)]}`
   const text = `measured ${available}, below the eviction threshold of ${formatSize(thresholdBytes)}`
@@ -63,14 +63,14 @@ export function recordPressureEnd(
   env: ProcessEnv,
   node: string,
   { condition, period }: { condition: PressureCondition; period: Micros },
-  because: Cause,
-): Cause {
+  because: EventCause,
+): EventCause {
   const resource = condition === 'MemoryPressure' ? 'memory' : 'disk space'
   const text = `measured enough available ${resource} for ${formatSeconds(period)}`
   return addNodeStep(env, node, because, { verb: 'pressureEnd', text, detail: { condition } })
 }
 
-function addEvictionStep(env: ProcessEnv, pod: Pod, because: Cause, detail: EvictionDetail): Cause {
+function addEvictionStep(env: ProcessEnv, pod: Pod, because: EventCause, detail: EvictionDetail): EventCause {
   const object = stepObject('Pod', pod)
   const text = `evicted pod ${pod.metadata.name}`
   const action = {
@@ -86,10 +86,10 @@ function addEvictionStep(env: ProcessEnv, pod: Pod, because: Cause, detail: Evic
 
 export function recordEviction(
   env: ProcessEnv,
-  victim: Candidate & Standing,
+  victim: EvictionCandidate & Standing,
   resource: StarvedResource,
-  pressure: Cause,
-): Cause {
+  pressure: EventCause,
+): EventCause {
   const { pod, usage, usedBytes, requestBytes, priority } = victim
   const use = `${formatSize(usedBytes)} of ${resourceNames[resource]}`
   const request = requestBytes > 0 ? `a request of ${formatSize(requestBytes)}` : 'no request'
@@ -102,9 +102,9 @@ export function recordEviction(
 
 export function recordViolation(
   env: ProcessEnv,
-  { pod, usage }: Candidate,
-  { usedBytes, limitBytes }: Violation,
-): Cause {
+  { pod, usage }: EvictionCandidate,
+  { usedBytes, limitBytes }: StorageViolation,
+): EventCause {
   const resource = 'ephemeral-storage'
   const saw = `measured ${formatSize(usedBytes)} of disk space against a limit of ${formatSize(limitBytes)}`
   const because = explain(saw, startCause(env, usage, resource))

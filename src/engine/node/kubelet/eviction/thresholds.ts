@@ -36,7 +36,7 @@ export const signals = {
   'imagefs.available': 'disk',
 } as const
 
-export type Signal = keyof typeof signals
+export type EvictionSignal = keyof typeof signals
 
 /** The valid signals that never trigger, because inodes and PIDs aren't counted. */
 const unmeasuredSignals: readonly string[] = [
@@ -51,7 +51,7 @@ const unmeasuredSignals: readonly string[] = [
 type Amount = { readonly bytes: number } | { readonly percent: number }
 
 export interface Threshold {
-  readonly signal: Signal
+  readonly signal: EvictionSignal
   readonly value: Amount
   /** How far above `value` the signal has to rise before the threshold is no longer met. */
   readonly minReclaim: Amount
@@ -73,7 +73,7 @@ export function bytesOf(amount: Amount, capacityBytes: number): number {
 }
 
 /** Returns the bytes that a signal's hard threshold keeps free. 0 if it has none. */
-export function hardReservation(policy: EvictionPolicy, signal: Signal, capacity: number): number {
+export function hardReservation(policy: EvictionPolicy, signal: EvictionSignal, capacity: number): number {
   const hard = policy.thresholds.find((one) => one.signal === signal && one.gracePeriod === 0)
   return hard ? bytesOf(hard.value, capacity) : 0
 }
@@ -108,7 +108,7 @@ function parsePolicy(configuration: EvictionConfiguration): EvictionPolicy {
     throw new ConfigurationError(`unsupported eviction signal ${signal}`)
   }
   const thresholds: Threshold[] = []
-  for (const signal of Object.keys(signals) as Signal[]) {
+  for (const signal of Object.keys(signals) as EvictionSignal[]) {
     // The pods' cgroup has the same hard threshold as the machine's memory.
     const key = signal === 'allocatableMemory.available' ? 'memory.available' : signal
     const minReclaim = parseAmount(signal, evictionMinimumReclaim[key] ?? '0')
@@ -163,7 +163,7 @@ function reservedOf({
   }
 }
 
-function parseAmount(signal: Signal, text: string): Amount {
+function parseAmount(signal: EvictionSignal, text: string): Amount {
   if (!text.endsWith('%')) {
     const parsed = parseQuantity(text)
     if (!parsed.ok) throw new ConfigurationError(parsed.error)

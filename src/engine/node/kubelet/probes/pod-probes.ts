@@ -1,6 +1,6 @@
 import type { Container, Pod, Probe } from '../../../api/generated/core-v1'
 import { apiOutageCause } from '../../../client/causes'
-import type { Cause } from '../../../sim/causes'
+import type { EventCause } from '../../../sim/causes'
 import { type Micros, seconds } from '../../../sim/time'
 import type { ContainerStatus, Cri, PodRuntimeStatus } from '../../runtime/cri'
 import { reportedContainer } from '../lost-container'
@@ -172,7 +172,7 @@ export class PodProbes implements ProbeListener {
   }
 
   /** Records a failed probe. On a master, an outage of etcd is its cause, if there is one. */
-  #explain(action: PodAction): Cause {
+  #explain(action: PodAction): EventCause {
     const { env } = this.#context
     const { pod } = this.#owner
     const outage = isStatic(pod) ? apiOutageCause(env.causes, env.self.machine) : undefined

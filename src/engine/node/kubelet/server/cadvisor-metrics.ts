@@ -1,7 +1,7 @@
 // The text of `/metrics/cadvisor`: cAdvisor's `PrometheusCollector`, with the kubelet's labels.
 
 import { qosClass } from '../../../api/kinds/pod/qos'
-import type { PodStats, Throttling, Usage } from '../../../api/kubelet-stats'
+import type { PodStats, Throttling, StatsUsage } from '../../../api/kubelet-stats'
 import { mustQuantity, quantityValue } from '../../../api/machinery/quantity'
 import { cfsPeriod, quotaOf, sharesOf } from '../../../sim/cpu-weights'
 import type { MachineHost } from '../../../sim/process'
@@ -11,7 +11,7 @@ import { sandboxOf } from '../pod-view'
 import { formatFloat } from './resource-metrics'
 import type { KubeletServerHost } from './server-host'
 
-interface CgroupSample extends Usage, ContainerLimits {
+interface CgroupSample extends StatsUsage, ContainerLimits {
   readonly labels: { readonly [name: string]: string }
   readonly throttling?: Throttling
 }

@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../../sim/process'
 import type { Cri } from '../../runtime/cri'
 
-export type PortService = NonNullable<ReturnType<Cri['connectPort']>>
+export type ForwardedService = NonNullable<ReturnType<Cri['connectPort']>>
 
 /** The client end of a connection, which receives the responses. `close` is called once. */
 interface ConnectionClient {
@@ -12,14 +12,14 @@ interface ConnectionClient {
 /** Buffers the bytes of a forwarded TCP connection for a subclass, which implements the protocol. */
 export abstract class ForwardedConnection {
   protected readonly env: ProcessEnv
-  protected readonly service: PortService
+  protected readonly service: ForwardedService
   protected readonly client: ConnectionClient
   protected bytes = ''
   /** Whether a request is being handled. The next request waits for its response. */
   protected isBusy = false
   protected hasEnded = false
 
-  constructor(env: ProcessEnv, service: PortService, client: ConnectionClient) {
+  constructor(env: ProcessEnv, service: ForwardedService, client: ConnectionClient) {
     this.env = env
     this.service = service
     this.client = client

@@ -1,9 +1,9 @@
 import { Future } from '../../../sim/task'
 import { reasonPhrases } from '../../../userland/net/statuses'
-import { ForwardedConnection, type PortService } from './forwarded-connection'
+import { ForwardedConnection, type ForwardedService } from './forwarded-connection'
 
-type HttpRequest = Parameters<NonNullable<PortService['http']>>[0]
-type HandlerResult = Awaited<ReturnType<NonNullable<PortService['http']>>>
+type HttpRequest = Parameters<NonNullable<ForwardedService['http']>>[0]
+type HandlerResult = Awaited<ReturnType<NonNullable<ForwardedService['http']>>>
 type HttpReply = Extract<HandlerResult, { readonly status: number }>
 
 /**

@@ -23,7 +23,7 @@ interface ForwardedSandbox {
  * Forwards a client's connections to the ports of a sandbox, each on its own channel. The CRI's
  * `PortForward`.
  */
-export class PortForward {
+export class PortForwarder {
   readonly #env: ProcessEnv
   readonly #cri: Cri
   readonly #sandbox: ForwardedSandbox

@@ -1,10 +1,10 @@
 // The text of `/metrics/resource`: the kubelet's `resourceMetricsCollector`.
-import type { NodeStats, Usage } from '../../../api/kubelet-stats'
+import type { NodeStats, StatsUsage } from '../../../api/kubelet-stats'
 
 interface Sample {
   /** The sample's labels in braces. Empty for the node. */
   readonly labels: string
-  readonly usage: Usage
+  readonly usage: StatsUsage
 }
 
 interface Family {
@@ -23,7 +23,7 @@ export function formatFloat(value: number): string {
 }
 
 function usageFamilies(scope: string, samples: readonly Sample[], timestamp: number): Family[] {
-  const lines = (valueIn: (usage: Usage) => number) =>
+  const lines = (valueIn: (usage: StatsUsage) => number) =>
     samples.map(({ labels, usage }) => `${labels} ${formatFloat(valueIn(usage))} ${timestamp}`)
   return [
     {

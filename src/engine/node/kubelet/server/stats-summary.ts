@@ -1,5 +1,5 @@
 // The body of `/stats/summary`: the kubelet's `SummaryProvider`.
-import type { ContainerStats, PodStats, Usage } from '../../../api/kubelet-stats'
+import type { ContainerStats, PodStats, StatsUsage } from '../../../api/kubelet-stats'
 import { formatTime } from '../../../api/machinery/time'
 import type { Cri, NodeUsage } from '../../runtime/cri'
 import type { PodUsage } from '../pod-usage'
@@ -13,7 +13,7 @@ interface Reading {
 }
 
 /** `limitBytes` is undefined if the memory isn't limited. */
-function cpuAndMemory({ time }: Reading, usage: Usage, limitBytes?: number) {
+function cpuAndMemory({ time }: Reading, usage: StatsUsage, limitBytes?: number) {
   const { startedAt, cpuMillis, cpuMicros, workingSetBytes } = usage
   const availableBytes = limitBytes ? Math.max(0, limitBytes - workingSetBytes) : undefined
   return {

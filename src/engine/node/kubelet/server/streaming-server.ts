@@ -7,7 +7,7 @@ import type { StreamEnd } from '../../../sim/network'
 import type { ProcessEnv } from '../../../sim/process'
 import type { CriResult, ExecSession } from '../../runtime/cri'
 import { OutputBatcher } from './output-batcher'
-import { PortForward } from './port-forward'
+import { PortForwarder } from './port-forward'
 import type { KubeletServerHost } from './server-host'
 
 /**
@@ -41,7 +41,7 @@ export function serveStreamingRequest(
     const sandbox = sandboxes.find(({ ready }) => ready)
     if (!sandbox) reject(500, `pod not found ("${name}_${namespace}")`)
     else
-      new PortForward(
+      new PortForwarder(
         env,
         cri,
         { id: sandbox.id, uid, pod: `${namespace}/${name}` },

@@ -2,7 +2,7 @@
 // the server's name, so a Service's name doesn't work, but its cluster IP does.
 import type { ProcessEnv } from '../../../sim/process'
 import { addMount, mountAt, mountFailure } from '../../../userland/files/mounter'
-import type { Network } from '../../../userland/net/network'
+import type { SocketNetwork } from '../../../userland/net/network'
 import { mountNfs } from '../../../userland/net/nfs'
 import { unmountDirectory } from './node-plugins'
 import { stepFailure, type VolumePlugin } from './volume-plugin'
@@ -11,7 +11,7 @@ import type { VolumeSpec } from './volume-spec'
 const sourceOf = ({ persistentVolume, volume }: VolumeSpec) =>
   (persistentVolume?.spec ?? volume).nfs
 
-export function nfsPlugin(env: ProcessEnv, machineNetwork: () => Network): VolumePlugin {
+export function nfsPlugin(env: ProcessEnv, machineNetwork: () => SocketNetwork): VolumePlugin {
   const { clock } = env
   return {
     name: 'kubernetes.io~nfs',

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Future, Task } from '../../../sim/task'
 import { makePath } from '../../../userland/files/make-path'
-import type { Network } from '../../../userland/net/network'
+import type { SocketNetwork } from '../../../userland/net/network'
 import { volumePluginsDirectory } from '../volumes/kubelet-directories'
 import type { MountedVolume } from '../volumes/managed-volumes'
 import { retryUntilSuccess } from './backoff'
@@ -26,7 +26,7 @@ export class VolumeManager {
   #nodeInfoSync: Future<void> | undefined
 
   /** `machineNetwork` returns the network as a program on the node uses it, such as `mount.nfs`. */
-  constructor(host: VolumeHost, machineNetwork: () => Network) {
+  constructor(host: VolumeHost, machineNetwork: () => SocketNetwork) {
     this.#host = host
     this.#csi = new CsiPlugin(host)
     const { env } = host

@@ -10,7 +10,7 @@ import { makePath } from '../../../userland/files/make-path'
 import { newDirectory } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { root } from '../../../userland/files/user'
-import type { Mount } from '../../runtime/cri'
+import type { ContainerMount } from '../../runtime/cri'
 import { podLimitsOf } from '../containers/pod-resources'
 import type { PodContext } from '../pod-context'
 import { checkHostPathType } from './host-path'
@@ -104,16 +104,16 @@ export function mountsOf(
   pod: Pod,
   container: Container,
   sources: VolumeSources,
-): readonly Mount[] | string | undefined {
+): readonly ContainerMount[] | string | undefined {
   const { volumeMounts, volumeDevices } = container
   const devices = volumeDevices?.map(({ name, devicePath }) => ({ name, mountPath: devicePath }))
   const uses = devices ? [...(volumeMounts ?? []), ...devices] : volumeMounts
   const mounts = uses?.map((mount) => mountOf(pod, mount, sources))
   const failed = mounts?.find((mount) => typeof mount === 'string')
-  return failed ? `${failed} of container "${container.name}"` : (mounts as Mount[] | undefined)
+  return failed ? `${failed} of container "${container.name}"` : (mounts as ContainerMount[] | undefined)
 }
 
-function mountOf(pod: Pod, mount: VolumeMount, sources: VolumeSources): Mount | string {
+function mountOf(pod: Pod, mount: VolumeMount, sources: VolumeSources): ContainerMount | string {
   const { configVolumes, managed, machine } = sources
   const path = mount.mountPath.replace(/\/+$/, '')
   const subPath = mount.subPath?.replace(/^\.?\/+|\/+$/g, '') || undefined

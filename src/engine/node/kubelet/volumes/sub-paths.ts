@@ -3,13 +3,13 @@ import type { FileSystem } from '../../../userland/files/file-system'
 import { root } from '../../../userland/files/user'
 import type { ConfigVolumeFiles } from '../../runtime/cri'
 import { expandEnvReferences } from '../containers/container-config'
-import type { Environment } from '../containers/service-environment'
+import type { EnvVariables } from '../containers/service-environment'
 
 /**
  * Returns the container with each `subPathExpr` expanded into a `subPath`, or the error message for
  * an invalid path.
  */
-export function expandSubPaths(container: Container, env: Environment): Container | string {
+export function expandSubPaths(container: Container, env: EnvVariables): Container | string {
   if (!container.volumeMounts?.some(({ subPath, subPathExpr }) => subPath || subPathExpr)) {
     return container
   }

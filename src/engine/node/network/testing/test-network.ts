@@ -4,14 +4,14 @@ import type { Machine } from '../../../sim/machine'
 import type { ProcessEnv } from '../../../sim/process'
 import { Simulation } from '../../../sim/simulation'
 import { seconds } from '../../../sim/time'
-import type { NetworkPayload, Transport } from '../../../userland/net/network'
+import type { NetworkPayload, IpProtocol } from '../../../userland/net/network'
 import type { HttpOutcome, PodPort } from '../../../userland/net/pod-port'
 import { type Datapath, datapath, datapathServiceName } from '../datapath'
 import { type KernelNetwork, kernelNetwork } from '../kernel'
 import { ipv6OfMachine } from '../machine-ipv6'
 import { type Balancer, balancerServiceName, PublicAddresses } from '../public-addresses'
 import { RouteTable } from '../route-table'
-import type { Target } from '../target'
+import type { RequestTarget } from '../target'
 
 export interface TestNode {
   readonly name: string
@@ -28,7 +28,7 @@ export interface TestPod {
   readonly ip6: string
   readonly node: TestNode
   readonly labels: { readonly [name: string]: string }
-  readonly protocol: Transport
+  readonly protocol: IpProtocol
 }
 
 export const podPort = 8080
@@ -168,7 +168,7 @@ export class TestNetwork {
     from: TestPod | TestNode | 'internet',
     host: string,
     port: number,
-    protocol: Transport = 'tcp',
+    protocol: IpProtocol = 'tcp',
   ): HttpOutcome {
     const headers = { host }
     const payload: NetworkPayload =
@@ -179,7 +179,7 @@ export class TestNetwork {
   }
 
   /** Sends a payload, and advances virtual time until it has a response or has timed out. */
-  send(from: TestPod | TestNode | 'internet', to: Target, payload: NetworkPayload): HttpOutcome {
+  send(from: TestPod | TestNode | 'internet', to: RequestTarget, payload: NetworkPayload): HttpOutcome {
     const isPod = typeof from === 'object' && 'node' in from
     const source = from === 'internet' ? from : isPod ? { ip: from.ip } : 'node'
     const machineName = from === 'internet' ? 'outside' : isPod ? from.node.name : from.name

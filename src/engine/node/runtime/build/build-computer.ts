@@ -10,8 +10,8 @@ import { ImageFallback } from '../../../userland/images/fallback'
 import type { Image } from '../../../userland/images/image'
 import { addExecutable } from '../../../userland/images/packages/install'
 import { describedProgramName } from '../../../userland/images/stand-ins/guessed-service'
-import { Connection } from '../../../userland/net/connection'
-import type { Network, NetworkResult } from '../../../userland/net/network'
+import { TcpConnection } from '../../../userland/net/connection'
+import type { SocketNetwork, NetworkResult } from '../../../userland/net/network'
 import type { Cgroup } from '../../../userland/shell/cpu/cgroup'
 import type { Computer, Process, Program } from '../../../userland/shell/process'
 import { ProcessTable } from '../../../userland/shell/process-table'
@@ -43,7 +43,7 @@ const systemFile = /^\/(etc|usr\/(lib|local|share)|var\/(cache|lib|log))\/(?!s?b
  */
 export class BuildComputer implements Computer {
   readonly hostname = 'buildkitsandbox'
-  readonly network: Network = offlineNetwork((host) => {
+  readonly network: SocketNetwork = offlineNetwork((host) => {
     this.recordGap(refusedGap('download', host, 'A build has no network here.'))
   })
   /** The latest missing file that the real base image may have. Undefined if there was none. */
@@ -156,7 +156,7 @@ export class BuildComputer implements Computer {
   }
 }
 
-function offlineNetwork(onAttempt: (host: string) => void): Network {
+function offlineNetwork(onAttempt: (host: string) => void): SocketNetwork {
   const fail = <T>(host: string): Future<NetworkResult<T>> => {
     onAttempt(host)
     return Future.resolved({ ok: false, fault: 'name' })
@@ -167,7 +167,7 @@ function offlineNetwork(onAttempt: (host: string) => void): Network {
     connect: fail,
     http: fail,
     sendMessage: fail,
-    openConnection: () => new Connection(''),
+    openConnection: () => new TcpConnection(''),
     drain: () => Future.resolved(undefined),
     listen: () => true,
     close: () => {},

@@ -25,7 +25,7 @@ import { emptyConfig } from './build-computer'
 import { type CopySource, copyInto } from './copy'
 import { instructionGaps } from './flags'
 import { instructions, parseArguments } from './instructions'
-import { findStage, neededStages, planStages, type StagePlan } from './plan'
+import { findStage, neededStages, planStages, type BuildStagePlan } from './plan'
 import { executeRun } from './run'
 import { type BuildNote, BuildStage } from './stage'
 import { expandVariables, parseExecForm, splitDockerfileWords, splitFlags } from './words'
@@ -117,7 +117,7 @@ function globalArguments(
 }
 
 interface BuildPlan {
-  readonly stages: readonly StagePlan[]
+  readonly stages: readonly BuildStagePlan[]
   readonly globals: ReadonlyMap<string, string>
 }
 
@@ -125,7 +125,7 @@ class Build {
   readonly #env: ProcessEnv
   readonly #request: BuildRequest
   readonly #plan: BuildPlan
-  readonly #stages = new Map<StagePlan | undefined, BuildStage>()
+  readonly #stages = new Map<BuildStagePlan | undefined, BuildStage>()
   readonly #notes: BuildNote[] = []
   readonly #copied: string[] = []
   readonly #inputs: unknown[] = []
@@ -137,7 +137,7 @@ class Build {
   }
 
   /** Executes one Dockerfile instruction. Returns an error message, or undefined on success. */
-  *execute(plan: StagePlan, instruction: Instruction): Task<string | undefined> {
+  *execute(plan: BuildStagePlan, instruction: Instruction): Task<string | undefined> {
     const { name, text, documents } = instruction
     this.#inputs.push(name, text, documents, [...(this.#stages.get(plan)?.arguments ?? [])])
     const gaps = instructionGaps(instruction)
@@ -156,7 +156,7 @@ class Build {
       : [failure, ...gaps.map(({ notice }) => notice)].join(' ')
   }
 
-  *#apply(plan: StagePlan, instruction: Instruction): Task<string | undefined> {
+  *#apply(plan: BuildStagePlan, instruction: Instruction): Task<string | undefined> {
     const { name } = instruction
     const stage = this.#stages.get(plan)
     if (!stage) return this.#from(plan)
@@ -176,7 +176,7 @@ class Build {
     this.#notes.push({ line, text: recordComponentGap(this.#env, gap) })
   }
 
-  #from(plan: StagePlan): string | undefined {
+  #from(plan: BuildStagePlan): string | undefined {
     if (plan.base === '') return 'FROM needs one image, like FROM alpine AS build.'
     this.#inputs.push(plan.base)
     const parent = this.#stageNamed(plan.base)
@@ -298,7 +298,7 @@ class Build {
     return { files: image.files(), ...(isPartial(image) && { unknownTools: new Set([name]) }) }
   }
 
-  finish(target: StagePlan, line: number): BuildResult {
+  finish(target: BuildStagePlan, line: number): BuildResult {
     const stage = this.#stages.get(target) as BuildStage
     const isGuess = stage.image.guess === true || stage.unknownTools.size > 0
     const image: Image = { ...stage.image, built: true, ...(isGuess ? { guess: true } : {}) }

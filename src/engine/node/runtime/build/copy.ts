@@ -31,7 +31,7 @@ export interface CopySource {
   readonly isFlat?: boolean
 }
 
-export interface CopyOptions {
+export interface BuildCopyOptions {
   readonly sources: readonly string[]
   readonly target: string
   readonly owner?: User | undefined
@@ -54,7 +54,7 @@ const directoryNames =
 
 const webRoot = /\/(html|htdocs|www)\b/
 
-export interface CopyResult {
+export interface BuildCopyResult {
   /** The source paths that don't exist. If there are any, nothing was copied. */
   readonly missing: readonly string[]
   /** The source paths that a skipped step is assumed to have created. Each got a placeholder. */
@@ -62,7 +62,7 @@ export interface CopyResult {
 }
 
 /** Copies files into a build stage, for a Dockerfile's COPY or ADD. */
-export function copyInto(stage: BuildStage, from: CopySource, options: CopyOptions): CopyResult {
+export function copyInto(stage: BuildStage, from: CopySource, options: BuildCopyOptions): BuildCopyResult {
   const { sources, target, now } = options
   const found = sources.map((source) => matchSource(from, source, options))
   const isOptional = (source: string) => source.includes('*') && found.flat().length > 0
@@ -113,7 +113,7 @@ function unpack(node: FileNode): Directory | undefined {
 }
 
 /** Creates a directory with its parents. If it is new, it belongs to the owner of `--chown`. */
-function makeOwned(files: UserFiles, path: string, { owner }: CopyOptions): string {
+function makeOwned(files: UserFiles, path: string, { owner }: BuildCopyOptions): string {
   const isNew = !files.exists(path)
   const made = makePath(files, path)
   if (isNew && owner) files.changeOwner(made, owner.uid, owner.gid)
@@ -129,7 +129,7 @@ function splitPath(path: string): readonly [directory: string, file: string] {
  * Returns the files and directories that a source path or glob matches, such as `.`, `src/` or
  * `*.txt`.
  */
-function matchSource(from: CopySource, source: string, options: CopyOptions): readonly Match[] {
+function matchSource(from: CopySource, source: string, options: BuildCopyOptions): readonly Match[] {
   const { target, now } = options
   const segments = source.split('/').filter((segment) => segment !== '' && segment !== '.')
   const files = new FileSystem([{ at: '', tree: new FileTree(from.files) }], () => now).for(root)
@@ -177,7 +177,7 @@ function putDirectory(
   system: FileSystem,
   path: string,
   directory: Directory,
-  options: CopyOptions,
+  options: BuildCopyOptions,
 ): void {
   for (const [name, node] of directory.entries) {
     if (node.type === 'folder') {
@@ -196,7 +196,7 @@ function putNode(
   system: FileSystem,
   directory: string,
   [name, node]: Entry,
-  { owner, mode, now }: CopyOptions,
+  { owner, mode, now }: BuildCopyOptions,
 ): void {
   const found = system.for(root).find(directory || '/')
   if (!found.ok || node.type === 'device') return

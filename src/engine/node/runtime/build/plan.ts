@@ -1,7 +1,7 @@
 import type { Instruction } from '../../../lab/commands/dockerfile'
 import { expandVariables, splitFlags } from './words'
 
-export interface StagePlan {
+export interface BuildStagePlan {
   /** The name from `FROM … AS name`, in lower case. Undefined if it has none. */
   readonly name: string | undefined
   /** The image or the stage that FROM names. Empty if FROM is malformed. */
@@ -13,7 +13,7 @@ export interface StagePlan {
 export function planStages(
   all: readonly Instruction[],
   globals: ReadonlyMap<string, string>,
-): StagePlan[] {
+): BuildStagePlan[] {
   const starts = all.flatMap(({ name }, at) => (name === 'FROM' ? at : []))
   return starts.map((start, index) => {
     const instructions = all.slice(start, starts[index + 1])
@@ -24,11 +24,11 @@ export function planStages(
 }
 
 /** Finds a stage by its name or its number. */
-export const findStage = (stages: readonly StagePlan[], name: string): StagePlan | undefined =>
+export const findStage = (stages: readonly BuildStagePlan[], name: string): BuildStagePlan | undefined =>
   stages.find((stage, index) => stage.name === name.toLowerCase() || `${index}` === name)
 
 /** Returns the target and the stages that it needs, in their order. BuildKit skips the others. */
-export function neededStages(stages: readonly StagePlan[], target: StagePlan): StagePlan[] {
+export function neededStages(stages: readonly BuildStagePlan[], target: BuildStagePlan): BuildStagePlan[] {
   const needed = new Set([target])
   for (const stage of needed) {
     const flags = stage.instructions.flatMap(({ text }) => splitFlags(text).all)

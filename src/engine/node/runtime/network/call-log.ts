@@ -1,7 +1,7 @@
 import type { FailedCall } from '../../../lab/calls/call'
 import type { Micros } from '../../../sim/time'
 import type { NetworkPayload, NetworkResult } from '../../../userland/net/network'
-import { isDatabaseProtocol, type Reply, refusalIn } from '../../../userland/net/refusals'
+import { isDatabaseProtocol, type PortReply, refusalIn } from '../../../userland/net/refusals'
 
 type Attempt = Pick<FailedCall, 'host' | 'port' | 'isForRequest'>
 
@@ -41,7 +41,7 @@ export class CallLog {
   }
 
   /** Returns the function that records a call's result. Until then, its previous failure stays. */
-  begin(attempt: Attempt, payload: NetworkPayload): (result: NetworkResult<Reply>) => void {
+  begin(attempt: Attempt, payload: NetworkPayload): (result: NetworkResult<PortReply>) => void {
     const host = this.#names.get(attempt.host) ?? attempt.host
     const call = { ...attempt, host, isDatabase: isDatabaseProtocol(payload), at: this.#now() }
     const key = keyOf(call)

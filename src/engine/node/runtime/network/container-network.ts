@@ -2,14 +2,14 @@ import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { parseIpv4 } from '../../../std/ipv4'
-import { Connection } from '../../../userland/net/connection'
+import { TcpConnection } from '../../../userland/net/connection'
 import {
   closedError,
   connectionOf,
   type DialOptions,
   type HttpRequest,
   type HttpResponse,
-  type Network,
+  type SocketNetwork,
   type NetworkError,
   type NetworkPayload,
   type NetworkResult,
@@ -21,7 +21,7 @@ import {
   type UnseenFailure,
 } from '../../../userland/net/network'
 import type { HttpOutcome } from '../../../userland/net/pod-port'
-import type { Reply } from '../../../userland/net/refusals'
+import type { PortReply } from '../../../userland/net/refusals'
 import { RequestChain } from '../../../userland/net/request-chain'
 import type { Computer } from '../../../userland/shell/process'
 import type { ProcessTable } from '../../../userland/shell/process-table'
@@ -68,7 +68,7 @@ const loopMessage =
   'kubarium: dropped a request that servers forward in a loop. Check where this one sends its requests.'
 
 /** The pod's network, as the programs of one container see it. */
-export class ContainerNetwork implements Network {
+export class ContainerNetwork implements SocketNetwork {
   readonly #deps: ContainerNetworkDeps
   #dns: StubResolver | undefined
   /** The server address of each open connection. A name is resolved only to open a connection. */
@@ -239,11 +239,11 @@ export class ContainerNetwork implements Network {
     )
   }
 
-  openConnection(pid: number): Connection {
+  openConnection(pid: number): TcpConnection {
     const { computer, now } = this.#deps
     // The time keeps the id apart from those of the pod's other containers.
     const id = `${pid}.${now()}.${++this.#connectionCount}`
-    const connection = new Connection(id, computer?.watchPower?.())
+    const connection = new TcpConnection(id, computer?.watchPower?.())
     this.#connectionsOf(pid).addOpened(connection)
     return connection
   }
@@ -361,7 +361,7 @@ export class ContainerNetwork implements Network {
     }
   }
 
-  #send<T extends Reply>(
+  #send<T extends PortReply>(
     host: string,
     port: number,
     payload: NetworkPayload,

@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
-import { type Connection, keepaliveTimeout } from '../../../userland/net/connection'
+import { type TcpConnection, keepaliveTimeout } from '../../../userland/net/connection'
 import { type HttpResponse, noResponse } from '../../../userland/net/network'
 
 const expiryCheckIntervalMin: Micros = seconds(1)
@@ -10,9 +10,9 @@ export class OpenConnections {
   readonly #now: () => Micros
   /** The responses that the process owes. */
   readonly #owed = new Set<Future<HttpResponse>>()
-  readonly #opened = new Set<Connection>()
+  readonly #opened = new Set<TcpConnection>()
   /** The kept connections of its clients, with the number of requests on each. */
-  readonly #accepted = new Map<Connection, number>()
+  readonly #accepted = new Map<TcpConnection, number>()
   #drained: Future<void> | undefined
   #expiryCheckedAt: Micros = 0
 
@@ -20,13 +20,13 @@ export class OpenConnections {
     this.#now = now
   }
 
-  addOpened(connection: Connection): void {
+  addOpened(connection: TcpConnection): void {
     this.#opened.add(connection)
     connection.closed.onDone(() => this.#opened.delete(connection))
   }
 
   /** Counts a request on a client's kept connection, and returns how many it has carried. */
-  accept(connection: Connection): number {
+  accept(connection: TcpConnection): number {
     const count = (this.#accepted.get(connection) ?? 0) + 1
     this.#accepted.set(connection, count)
     if (count === 1) connection.closed.onDone(() => this.#accepted.delete(connection))

@@ -1,12 +1,12 @@
 import { Future } from '../../../sim/task'
 import type { HttpResponse } from '../../../userland/net/network'
-import type { RunningProcess } from '../../../userland/shell/running-process'
+import type { UnixProcess } from '../../../userland/shell/running-process'
 import type { ContainerCpu } from './container-cpu'
 
 interface ServerCpu {
   readonly cpu: ContainerCpu
   /** The listening process. Undefined for a native program, such as CoreDNS. */
-  readonly process: RunningProcess | undefined
+  readonly process: UnixProcess | undefined
 }
 
 /**

@@ -36,9 +36,9 @@ import webTestsPage from './web/templates/tests/page.yaml?raw'
 import webValues from './web/values.yaml?raw'
 
 /** The files of a chart in ASCII, by their paths in the chart. */
-export type ChartSource = { readonly [path: string]: string }
+export type BundledChart = { readonly [path: string]: string }
 
-export const database: ChartSource = {
+export const database: BundledChart = {
   'Chart.yaml': databaseChart,
   'values.yaml': databaseValues,
   'templates/_helpers.tpl': databaseHelpers,
@@ -48,7 +48,7 @@ export const database: ChartSource = {
   'templates/NOTES.txt': databaseNotes,
 }
 
-export const flannel: ChartSource = {
+export const flannel: BundledChart = {
   'Chart.yaml': flannelChart,
   'values.yaml': flannelValues,
   'templates/rbac.yaml': flannelRbac,
@@ -60,7 +60,7 @@ export const flannel: ChartSource = {
  * The chart of `helm create`, which replaces `<CHARTNAME>`. Tutorials rely on Helm's file names,
  * values, named templates and rendered objects, so those are the same.
  */
-export const scaffold: ChartSource = {
+export const scaffold: BundledChart = {
   'Chart.yaml': scaffoldChart,
   'values.yaml': scaffoldValues,
   '.helmignore': scaffoldHelmignore,
@@ -75,13 +75,13 @@ export const scaffold: ChartSource = {
   'templates/NOTES.txt': scaffoldNotes,
 }
 
-export const shop: ChartSource = {
+export const shop: BundledChart = {
   'Chart.yaml': shopChart,
   'values.yaml': shopValues,
   'templates/NOTES.txt': shopNotes,
 }
 
-export const web: ChartSource = {
+export const web: BundledChart = {
   'Chart.yaml': webChart,
   'values.yaml': webValues,
   'templates/_helpers.tpl': webHelpers,

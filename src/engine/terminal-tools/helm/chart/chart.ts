@@ -3,7 +3,7 @@ import type { Values } from '../templates/values'
 
 /** Helm's `chart.Chart`. Immutable: rendering works on copies of the values. */
 export interface Chart {
-  readonly metadata: Metadata
+  readonly metadata: ChartMetadata
   readonly lock?: Lock | undefined
   readonly values: Values
   /** The content of `values.yaml`, with its comments. Undefined if there is no such file. */
@@ -24,7 +24,7 @@ export interface ChartFile {
 }
 
 /** The content of `Chart.yaml`. Empty fields are absent, as in Helm's JSON. */
-export interface Metadata {
+export interface ChartMetadata {
   readonly name: string
   readonly version: string
   readonly apiVersion: string

@@ -9,12 +9,12 @@ import type { Chart } from './chart'
 import { HelmError } from './error'
 
 /** Receives a line for stderr. Undefined if the caller has no use for warnings. */
-export type Log = ((line: string) => void) | undefined
+export type WarningSink = ((line: string) => void) | undefined
 
 interface Options {
   /** Whether a null stays, so that a later pass can still delete a default with it. */
   readonly keepsNulls?: boolean
-  readonly log?: Log
+  readonly log?: WarningSink
   /** The path of the table in warnings, with a final dot. */
   readonly prefix?: string
 }

@@ -8,12 +8,12 @@ import { mergeMaps } from './coalesce'
 import { HelmError } from './error'
 
 /** A Go type: a built-in one, a slice or a struct. */
-export type GoType = 'string' | 'bool' | 'any' | 'map[string]string' | [GoType] | Struct
+export type DecodedType = 'string' | 'bool' | 'any' | 'map[string]string' | [DecodedType] | Struct
 
 export interface Struct {
   /** The name in error messages, such as `v2.Metadata`. */
   readonly name: string
-  readonly fields: { readonly [jsonName: string]: GoType }
+  readonly fields: { readonly [jsonName: string]: DecodedType }
 }
 
 export const withoutBom = (data: Bytes): Bytes => data.replace(/^\xef\xbb\xbf/, '')
@@ -48,7 +48,7 @@ export function decodeStruct<T = Fields>(text: string, struct: Struct): T | unde
   return (convert(parsed.value, struct, { owner: '', path: '' }) ?? undefined) as T | undefined
 }
 
-function convert(value: unknown, type: GoType, at: { owner: string; path: string }): unknown {
+function convert(value: unknown, type: DecodedType, at: { owner: string; path: string }): unknown {
   if (type === 'string' && (value === null || typeof value !== 'object')) return String(value ?? '')
   if (value === null || type === 'any') return value
   if (type === 'bool' && typeof value === 'boolean') return value
@@ -79,7 +79,7 @@ function convertFields(fields: Fields, struct: Struct, path: string): Fields {
   return result
 }
 
-function typeName(type: GoType): string {
+function typeName(type: DecodedType): string {
   if (!Array.isArray(type)) return typeof type === 'string' ? type : type.name
   return `[]${typeof type[0] === 'object' ? '*' : ''}${typeName(type[0])}`
 }

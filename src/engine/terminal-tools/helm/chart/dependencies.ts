@@ -6,7 +6,7 @@ import { fieldOf, isPlainObject } from '../../../std/plain-object'
 import { parseConstraint, parseVersion } from '../templates/semver'
 import type { Values } from '../templates/values'
 import type { Chart, Dependency } from './chart'
-import { coalesceTables, coalesceValues, copyValues, type Log } from './coalesce'
+import { coalesceTables, coalesceValues, copyValues, type WarningSink } from './coalesce'
 import { HelmError, withContext } from './error'
 
 /** Kubarium's limit. Aliases at several levels multiply the subcharts. */
@@ -40,7 +40,7 @@ export function checkInstallable(chart: Chart): void {
 }
 
 /** Returns the chart with only its enabled subcharts, under their aliases, and imported values. */
-export function processDependencies(root: Chart, userValues: Values, log?: Log): Chart {
+export function processDependencies(root: Chart, userValues: Values, log?: WarningSink): Chart {
   let count = 0
   const select = (original: Chart, outerValues: Values, prefix: string): Chart => {
     if (count++ > subchartsMax)
@@ -83,7 +83,7 @@ function applyAliases(chart: Chart, declared: readonly Dependency[]): Chart {
 /** The first condition that is a boolean decides. Without one, a single true tag is enough. */
 function isEnabled(
   { name, condition = '', tags = [] }: Dependency,
-  { values, prefix, log }: { values: Values; prefix: string; log: Log },
+  { values, prefix, log }: { values: Values; prefix: string; log: WarningSink },
 ): boolean {
   for (const path of condition.trim().split(',')) {
     const value = valueAt(values, (prefix + path).split('.'))
@@ -96,7 +96,7 @@ function isEnabled(
 }
 
 /** Applies `import-values`, innermost charts first. The parent's own defaults win. */
-function importValues(parent: Chart, log: Log): Chart {
+function importValues(parent: Chart, log: WarningSink): Chart {
   const dependencies = parent.dependencies.map((subchart) => importValues(subchart, log))
   const chart = { ...parent, dependencies }
   if (!chart.metadata.dependencies) return chart

@@ -1,12 +1,12 @@
 // Splits rendered templates into manifests and hooks, and orders them. Helm's `SortManifests`.
 
 import { compareText } from '../../../std/go-text'
-import type { Log } from './coalesce'
+import type { WarningSink } from './coalesce'
 import { decodeStruct, type Struct } from './decode'
 import { withContext } from './error'
 
 /** YAML from a chart, with the path of its template, such as `web/templates/service.yaml`. */
-export interface Source {
+export interface ChartYaml {
   readonly path: string
   readonly manifest: string
 }
@@ -19,10 +19,10 @@ export interface Head {
   readonly annotations: { readonly [key: string]: string }
 }
 
-export type Manifest = Source & Head
+export type ChartManifest = ChartYaml & Head
 
 /** A hook, with the field names of a stored release. */
-export interface Hook extends Source {
+export interface Hook extends ChartYaml {
   readonly name: string
   readonly kind: string
   readonly events: readonly string[]
@@ -65,7 +65,7 @@ export function splitManifests(text: string): string[] {
     .filter((document) => document !== '')
 }
 
-export function joinManifests(sources: readonly Source[]): string {
+export function joinManifests(sources: readonly ChartYaml[]): string {
   return sources.map(({ path, manifest }) => `---\n# Source: ${path}\n${manifest}\n`).join('')
 }
 
@@ -92,16 +92,16 @@ const hookEvent = /^((pre|post)-(install|upgrade|rollback|delete)|test)$/
 
 /** Returns the documents of rendered templates in the order of installation. */
 export function sortManifests(
-  sources: readonly Source[],
-  log: Log,
-): { manifests: Manifest[]; hooks: Hook[] } {
+  sources: readonly ChartYaml[],
+  log: WarningSink,
+): { manifests: ChartManifest[]; hooks: Hook[] } {
   const documents = sources.flatMap(({ path, manifest: text }) =>
     splitManifests(text).map((manifest) => {
       const head = withContext(`YAML parse error on ${path}`, () => parseHead(manifest))
       return { ...(head ?? emptyHead), path, manifest }
     }),
   )
-  const manifests: Manifest[] = []
+  const manifests: ChartManifest[] = []
   const hooks: Hook[] = []
   for (const document of sortByKind(documents, installOrder)) {
     const hook = hookOf(document)
@@ -112,7 +112,7 @@ export function sortManifests(
   return { manifests, hooks }
 }
 
-function hookOf({ annotations, apiVersion: _, ...document }: Manifest): Hook | undefined {
+function hookOf({ annotations, apiVersion: _, ...document }: ChartManifest): Hook | undefined {
   const [events, deletion, logging] = ['', '-delete-policy', '-output-log-policy'].map((suffix) =>
     annotations[`helm.sh/hook${suffix}`]?.split(',').map((word) => word.trim().toLowerCase()),
   )

@@ -5,8 +5,8 @@ import { goQuote } from '../../../std/go-text'
 import { fieldOf } from '../../../std/plain-object'
 import { parseVersion } from '../templates/semver'
 import type { Values } from '../templates/values'
-import type { Dependency, Lock, Metadata } from './chart'
-import { decodeStruct, fileText, type GoType, type Struct } from './decode'
+import type { Dependency, Lock, ChartMetadata } from './chart'
+import { decodeStruct, fileText, type DecodedType, type Struct } from './decode'
 import { HelmError } from './error'
 
 const strings = (names: string): Struct['fields'] =>
@@ -42,7 +42,7 @@ const lockStruct: Struct = {
 }
 
 /** Parses `Chart.yaml` or `requirements.yaml`, without validating it. */
-export const parseMetadata = (data: Bytes): Partial<Metadata> =>
+export const parseMetadata = (data: Bytes): Partial<ChartMetadata> =>
   decodeStruct(fileText(data), metadataStruct) ?? {}
 
 export function parseLock(data: Bytes): Lock {
@@ -56,7 +56,7 @@ function withRequiredFields(dependency: Partial<Dependency>): Dependency {
 }
 
 /** Helm's `Metadata.Validate`. Returns the metadata with defaults, and its texts on one line. */
-export function validateMetadata(metadata: Partial<Metadata>): Metadata {
+export function validateMetadata(metadata: Partial<ChartMetadata>): ChartMetadata {
   const problem = metadataProblem(metadata)
   if (problem) throw new HelmError(`validation: ${problem}`)
   const valid: Values = { apiVersion: 'v1', ...metadata }
@@ -64,10 +64,10 @@ export function validateMetadata(metadata: Partial<Metadata>): Metadata {
     if (typeof value === 'string') valid[key] = value.replace(/\s/g, ' ').replace(/\p{C}/gu, '')
   }
   if (metadata.dependencies) valid.dependencies = metadata.dependencies.map(withRequiredFields)
-  return valid as unknown as Metadata
+  return valid as unknown as ChartMetadata
 }
 
-function metadataProblem(metadata: Partial<Metadata>): string | undefined {
+function metadataProblem(metadata: Partial<ChartMetadata>): string | undefined {
   const { name, version, type = 'application', maintainers = [], dependencies = [] } = metadata
   if (!name) return 'chart.metadata.name is required'
   if (/^[.\p{C}]+$/u.test(name)) return `chart.metadata.name ${goQuote(name)} is not allowed`
@@ -90,11 +90,11 @@ function metadataProblem(metadata: Partial<Metadata>): string | undefined {
 }
 
 /** Returns `.Chart`, which has every field, under its Go name. Helm's `MetadataAsMap`. */
-export function chartObject(metadata: Metadata, isRoot: boolean): Values {
+export function chartObject(metadata: ChartMetadata, isRoot: boolean): Values {
   return { ...(withGoNames(metadata, metadataStruct) as Values), IsRoot: isRoot }
 }
 
-function withGoNames(value: unknown, type: GoType): unknown {
+function withGoNames(value: unknown, type: DecodedType): unknown {
   if (Array.isArray(type)) return [value ?? []].flat().map((item) => withGoNames(item, type[0]))
   if (type === 'map[string]string') return { ...(value as Values | undefined) }
   if (typeof type === 'string') return value ?? (type === 'bool' ? false : '')

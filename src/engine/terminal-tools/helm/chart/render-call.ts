@@ -2,7 +2,7 @@
 
 import type { Flag } from '../../../std/pflag/flags'
 import { baseName } from '../../../userland/shell/programs/files/paths'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { boolFlag, stringFlag } from '../flags'
 import type { TemplateHost } from '../templates/host'
 import { HelmError } from './error'
@@ -14,7 +14,7 @@ export const nameFlags: readonly Flag[] = [
 ]
 
 /** Returns a host on the run's clock and seed. Lines for stderr are added to `log`. */
-export function templateHost({ env }: Call, log: string[] = []): TemplateHost {
+export function templateHost({ env }: HelmCall, log: string[] = []): TemplateHost {
   return {
     now: Math.floor(env.now() / 1000),
     random: () => env.random(2 ** 30) / 2 ** 30,
@@ -24,7 +24,7 @@ export function templateHost({ env }: Call, log: string[] = []): TemplateHost {
 }
 
 /** Reads the operands `[NAME] CHART`. Helm's `NameAndChart`. */
-export function nameAndChart(call: Call, defaultName?: string): [name: string, chart: string] {
+export function nameAndChart(call: HelmCall, defaultName?: string): [name: string, chart: string] {
   const [first = '', second, ...extra] = call.args
   if (extra.length > 0) {
     throw new HelmError(`expected at most two arguments, unexpected arguments: ${extra.join(', ')}`)
@@ -35,7 +35,7 @@ export function nameAndChart(call: Call, defaultName?: string): [name: string, c
   return [first, second]
 }
 
-function generateName(call: Call, chart: string, defaultName: string | undefined): string {
+function generateName(call: HelmCall, chart: string, defaultName: string | undefined): string {
   const host = templateHost(call)
   const name = 'name-template'
   const text = call.flags.text(name)

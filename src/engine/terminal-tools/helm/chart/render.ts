@@ -13,7 +13,7 @@ import { coalesceValues } from './coalesce'
 import { fileText } from './decode'
 import { processDependencies, satisfies } from './dependencies'
 import { HelmError } from './error'
-import { type Hook, joinManifests, type Manifest, type Source, sortManifests } from './manifests'
+import { type Hook, joinManifests, type ChartManifest, type ChartYaml, sortManifests } from './manifests'
 import { chartObject } from './metadata'
 import { validateValues } from './schema'
 
@@ -31,10 +31,10 @@ export interface RenderedChart {
   readonly chart: Chart
   /** `manifests` as one text. */
   readonly manifest: string
-  readonly manifests: readonly Manifest[]
+  readonly manifests: readonly ChartManifest[]
   readonly hooks: readonly Hook[]
   readonly notes: string
-  readonly crds: readonly Source[]
+  readonly crds: readonly ChartYaml[]
   /** The output of each template, by its path. */
   readonly files: ReadonlyMap<string, string>
 }
@@ -42,9 +42,9 @@ export interface RenderedChart {
 /** A template failed, or its output isn't valid YAML. */
 export class RenderError extends HelmError {
   /** The invalid output, for `--debug`. Empty if a template failed. */
-  readonly sources: readonly Source[]
+  readonly sources: readonly ChartYaml[]
 
-  constructor(message: string, sources: readonly Source[] = []) {
+  constructor(message: string, sources: readonly ChartYaml[] = []) {
     super(message)
     this.sources = sources
   }
@@ -62,7 +62,7 @@ export function renderChart(loaded: Chart, values: Values, options: RenderOption
     )
   }
   const files = renderFiles(chart, values, options)
-  const sources: Source[] = []
+  const sources: ChartYaml[] = []
   const notes: string[] = []
   for (const [path, text] of [...files].sort(([a], [b]) => compareText(a, b))) {
     if (text.trim() === '') continue
@@ -131,7 +131,7 @@ export const runTemplates: typeof renderTemplates = (templates, host) => {
 }
 
 /** Returns the files in `crds/` of a chart and its subcharts. They aren't templates. */
-export function crdsOf(chart: Chart, parent = ''): Source[] {
+export function crdsOf(chart: Chart, parent = ''): ChartYaml[] {
   const directory = `${parent}${chart.metadata.name}/`
   const own = chart.files
     .filter(({ name }) => name.startsWith('crds/') && /\.(ya?ml|json)$/i.test(name))

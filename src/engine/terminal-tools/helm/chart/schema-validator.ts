@@ -5,11 +5,11 @@ import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
 import { HelmError } from './error'
 import { constraintErrors, display, identityError, listOf, matchesPattern } from './schema-keywords'
 
-export interface Violation {
+export interface SchemaViolation {
   /** A JSON pointer into the values. */
   readonly at: string
   readonly message: string
-  readonly causes?: Violation[]
+  readonly causes?: SchemaViolation[]
 }
 
 /** References can form a cycle, or double the work at each level. */
@@ -40,7 +40,7 @@ export class SchemaValidator {
     this.#isOldDraft = String(fieldOf(root, '$schema')).includes('draft-0')
   }
 
-  validate(schema: unknown, value: unknown, at: string): Violation[] {
+  validate(schema: unknown, value: unknown, at: string): SchemaViolation[] {
     if (!isPlainObject(schema)) return schema === false ? [{ at, message: 'false schema' }] : []
     if (++this.#steps > stepsMax || ++this.#depth > depthMax) {
       throw new HelmError(
@@ -54,12 +54,12 @@ export class SchemaValidator {
   }
 
   /** Like `validate`, but groups several violations under one. */
-  #check(schema: unknown, value: unknown, at: string): Violation[] {
+  #check(schema: unknown, value: unknown, at: string): SchemaViolation[] {
     const causes = this.validate(schema, value, at)
     return causes.length > 1 ? [{ at, message: groupMessage, causes }] : causes
   }
 
-  *#checkKeywords(schema: Fields, value: unknown, at: string): Generator<Violation> {
+  *#checkKeywords(schema: Fields, value: unknown, at: string): Generator<SchemaViolation> {
     const target = typeof schema.$ref === 'string' ? this.#resolve(schema.$ref) : undefined
     if (target !== undefined && this.#isOldDraft) return yield* this.#check(target, value, at)
     const mismatch = identityError(schema, value)
@@ -88,7 +88,7 @@ export class SchemaValidator {
     throw new HelmError(`json-pointer in "file:///values.schema.json${reference}" not found`)
   }
 
-  *#checkProperties(schema: Fields, object: Fields, at: string): Generator<Violation> {
+  *#checkProperties(schema: Fields, object: Fields, at: string): Generator<SchemaViolation> {
     const extra: string[] = []
     for (const [key, value] of Object.entries(object)) {
       const byPattern = Object.entries(schema.patternProperties ?? {})
@@ -109,7 +109,7 @@ export class SchemaValidator {
     if (names) yield { at, message: `additional properties ${names} not allowed` }
   }
 
-  *#checkItems(schema: Fields, items: readonly unknown[], at: string): Generator<Violation> {
+  *#checkItems(schema: Fields, items: readonly unknown[], at: string): Generator<SchemaViolation> {
     const leading = listOf(schema.prefixItems ?? schema.items)
     const others = Array.isArray(schema.items) ? schema.additionalItems : schema.items
     yield* items.flatMap((item, i) => this.#check(leading[i] ?? others, item, `${at}/${i}`))
@@ -119,8 +119,8 @@ export class SchemaValidator {
     if (causes.length === items.length) yield { at, message, causes }
   }
 
-  *#checkCombinations(schema: Fields, value: unknown, at: string): Generator<Violation> {
-    const check = (subschema: unknown): Violation[] => this.#check(subschema, value, at)
+  *#checkCombinations(schema: Fields, value: unknown, at: string): Generator<SchemaViolation> {
+    const check = (subschema: unknown): SchemaViolation[] => this.#check(subschema, value, at)
     if ('not' in schema && check(schema.not).length === 0) yield { at, message: "'not' failed" }
     for (const keyword of ['allOf', 'anyOf', 'oneOf'].filter((name) => name in schema)) {
       const results = listOf(schema[keyword]).map(check)

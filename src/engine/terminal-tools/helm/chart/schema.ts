@@ -9,7 +9,7 @@ import { fileBytesMax } from './archive'
 import type { Chart } from './chart'
 import { fileText } from './decode'
 import { HelmError } from './error'
-import { SchemaValidator, type Violation } from './schema-validator'
+import { SchemaValidator, type SchemaViolation } from './schema-validator'
 
 /** Throws unless the values match the `values.schema.json` of the chart and of each subchart. */
 export function validateValues(root: Chart, rootValues: unknown, host: TemplateHost): void {
@@ -45,8 +45,8 @@ export function schemaReport(
   return formatViolations(violations, '')
 }
 
-function formatViolations(violations: readonly Violation[], indent: string): string {
-  const format = ({ at, message, causes = [] }: Violation): string =>
+function formatViolations(violations: readonly SchemaViolation[], indent: string): string {
+  const format = ({ at, message, causes = [] }: SchemaViolation): string =>
     `${indent}- at '${at}': ${message}\n${formatViolations(causes, `${indent}  `)}`
   return violations.map(format).join('')
 }

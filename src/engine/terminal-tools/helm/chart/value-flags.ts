@@ -4,7 +4,7 @@ import { parseJson } from '../../../std/json'
 import type { Flag } from '../../../std/pflag/flags'
 import { readAll, readPath } from '../../../userland/shell/streams'
 import { isUrl } from '../../kubectl/manifest-url'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { stringFlag } from '../flags'
 import { fetchFile } from '../repository/getter'
 import type { Values } from '../templates/values'
@@ -33,7 +33,7 @@ const setFlags = [
 ] as const
 
 /** Returns the user's values. Helm's `Options.MergeValues`. */
-export function* readValueFlags(call: Call): Task<Values> {
+export function* readValueFlags(call: HelmCall): Task<Values> {
   let values: Values = {}
   for (const path of call.flags.list('values')) {
     const data = yield* readSource(call, path)
@@ -57,7 +57,7 @@ export function* readValueFlags(call: Call): Task<Values> {
   return values
 }
 
-function* convert(call: Call, flag: string, value: unknown): Task<unknown> {
+function* convert(call: HelmCall, flag: string, value: unknown): Task<unknown> {
   if (Array.isArray(value)) {
     const items: unknown[] = []
     for (const item of value) items.push(yield* convert(call, flag, item))
@@ -67,7 +67,7 @@ function* convert(call: Call, flag: string, value: unknown): Task<unknown> {
   return flag === 'set' ? typedValue(String(value)) : value
 }
 
-function* readSource(call: Call, path: string): Task<Bytes> {
+function* readSource(call: HelmCall, path: string): Task<Bytes> {
   if (isUrl(path)) return yield* fetchFile(call, path)
   if (path !== '-') return orPathError(`open ${path}`, yield* readPath(call.env.files, path))
   const data = yield* readAll(call.env.input, fileBytesMax + 1)

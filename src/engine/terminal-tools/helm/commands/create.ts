@@ -2,13 +2,13 @@ import { joinPath } from '../../../std/go-path'
 import { absolute } from '../../../userland/files/walk'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { scaffold } from '../bundled'
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { writeFile } from '../repository/files'
 
 const chartName = /^[a-zA-Z0-9._-]+$/
 
-export const create: Command = {
+export const create: HelmCommand = {
   name: 'create',
   short: 'create a directory with a new chart, which runs nginx',
   usage: 'NAME',

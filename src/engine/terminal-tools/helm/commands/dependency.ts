@@ -1,6 +1,6 @@
 import { joinPath } from '../../../std/go-path'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import type { Chart, Dependency } from '../chart/chart'
 import { loadChart } from '../chart/load'
 import { boolFlag, stringFlag } from '../flags'
@@ -11,9 +11,9 @@ import { getterFlags } from '../repository/getter'
 import { archiveName, versionMatcher } from '../repository/index-file'
 import { parseConstraint } from '../templates/semver'
 
-const pathOf = ({ args }: Call): string => joinPath(args[0] ?? '.')
+const pathOf = ({ args }: HelmCall): string => joinPath(args[0] ?? '.')
 
-const list: Command = {
+const list: HelmCommand = {
   name: 'list',
   aliases: ['ls'],
   short: "list a chart's dependencies, and whether charts/ has them",
@@ -53,7 +53,7 @@ function statusOf({ name, version = '' }: Dependency, parent: Chart, files: read
   return packed.length > 0 ? 'ok' : 'unpacked'
 }
 
-const downloading: Partial<Command> = {
+const downloading: Partial<HelmCommand> = {
   usage: 'CHART',
   args: [0, 1],
   flags: [
@@ -63,7 +63,7 @@ const downloading: Partial<Command> = {
   ],
 }
 
-export const dependency: Command = {
+export const dependency: HelmCommand = {
   name: 'dependency',
   aliases: ['dep', 'dependencies'],
   short: 'list or download the charts that a chart depends on',

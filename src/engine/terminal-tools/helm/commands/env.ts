@@ -1,6 +1,6 @@
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 
-export const env: Command = {
+export const env: HelmCommand = {
   name: 'env',
   short: "print Helm's settings, as environment variables",
   args: [0, 1],

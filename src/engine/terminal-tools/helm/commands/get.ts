@@ -3,7 +3,7 @@ import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { yamlText } from '../../kubectl/printers/yaml'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { joinManifests } from '../chart/manifests'
 import { boolFlag } from '../flags'
 import { outputFlag, printOutput } from '../output'
@@ -14,7 +14,7 @@ import { readRelease } from '../release/storage'
 
 const operand = { usage: 'RELEASE_NAME', args: [1, 1], flags: [revisionFlag] } as const
 
-function textCommand(name: string, short: string, format: (release: Release) => string): Command {
+function textCommand(name: string, short: string, format: (release: Release) => string): HelmCommand {
   return {
     ...operand,
     name,
@@ -25,7 +25,7 @@ function textCommand(name: string, short: string, format: (release: Release) => 
   }
 }
 
-export const get: Command = {
+export const get: HelmCommand = {
   name: 'get',
   short: 'print what Helm has stored about a release',
   commands: [
@@ -57,7 +57,7 @@ export const get: Command = {
   ],
 }
 
-function* printValues(call: Call): Task<void> {
+function* printValues(call: HelmCall): Task<void> {
   const release = yield* readRelease(call)
   const isAll = call.flags.is('all')
   const values = isAll ? computedValues(release) : (release.config ?? null)
@@ -65,7 +65,7 @@ function* printValues(call: Call): Task<void> {
   yield* printOutput(call, values, `${title} VALUES:\n${yamlText(values)}`)
 }
 
-function* printMetadata(call: Call): Task<void> {
+function* printMetadata(call: HelmCall): Task<void> {
   const release = yield* readRelease(call)
   const { name, version, appVersion = '', annotations, dependencies } = release.chart.metadata
   const method = release.apply_method

@@ -1,4 +1,4 @@
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { stringFlag } from '../flags'
 import { formatTable, outputFlag, printOutput } from '../output'
@@ -7,7 +7,7 @@ import { notFound, readHistory } from '../release/storage'
 
 const heading = ['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION']
 
-export const history: Command = {
+export const history: HelmCommand = {
   name: 'history',
   aliases: ['hist'],
   short: "list a release's revisions",

@@ -1,4 +1,4 @@
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { create } from './create'
 import { dependency } from './dependency'
 import { env } from './env'
@@ -20,7 +20,7 @@ import { uninstall } from './uninstall'
 import { upgrade } from './upgrade'
 import { version } from './version'
 
-export const commands: readonly Command[] = [
+export const commands: readonly HelmCommand[] = [
   // Charts
   lint,
   packageCommand,

@@ -1,15 +1,15 @@
 import { NAMESPACES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { processDependencies } from '../chart/dependencies'
 import { HelmError } from '../chart/error'
 import { crdsOf } from '../chart/render'
 import { nameAndChart, nameFlags } from '../chart/render-call'
 import { failureOf, inContext } from '../errors'
 import { boolFlag } from '../flags'
-import { Applier } from '../release/applier'
+import { ReleaseApplier } from '../release/applier'
 import {
-  type DryRun,
+  type HelmDryRun,
   deployFlags,
   readApplyMethod,
   shouldRollBack,
@@ -29,11 +29,11 @@ import {
 import { printRelease } from '../release/print'
 import type { Release } from '../release/release'
 import { createRevision, readHistory, setStatus } from '../release/storage'
-import { buildTargets, type Target } from '../release/targets'
+import { buildTargets, type ReleaseObject } from '../release/targets'
 import { waitUntil } from '../release/wait'
 import { uninstallRelease } from './uninstall'
 
-export const install: Command = {
+export const install: HelmCommand = {
   name: 'install',
   short: "create a chart's objects in the cluster, as a new release",
   usage: '[NAME] [CHART]',
@@ -51,14 +51,14 @@ export const install: Command = {
   },
 }
 
-function* runInstall(call: Call, dryRun: DryRun): Task<void> {
+function* runInstall(call: HelmCall, dryRun: HelmDryRun): Task<void> {
   const [name, reference] = nameAndChart(call)
   const input = { name, dryRun, ...(yield* loadChartAndValues(call, reference)) }
   yield* printRelease(call, yield* installRelease(call, input))
 }
 
 /** Helm's `Install.Run`. */
-export function* installRelease(call: Call, input: ReleaseInput): Task<Release> {
+export function* installRelease(call: HelmCall, input: ReleaseInput): Task<Release> {
   const { name, dryRun } = input
   if (dryRun !== 'client')
     yield* inContext('cluster reachability check failed', call.serverVersion())
@@ -84,7 +84,7 @@ export function* installRelease(call: Call, input: ReleaseInput): Task<Release> 
   yield* createRevision(call, release)
   function* deploy(): Task<void> {
     yield* inContext('failed pre-install', runHooks(call, release, 'pre-install'))
-    const applier = new Applier(call, release.apply_method)
+    const applier = new ReleaseApplier(call, release.apply_method)
     let applied = targets
     if (adopted.length > 0) yield* applier.update(adopted, targets)
     else applied = yield* applier.create(targets)
@@ -112,7 +112,7 @@ export function* installRelease(call: Call, input: ReleaseInput): Task<Release> 
 }
 
 /** Throws unless the name is valid and free. Returns the revisions of a release that it replaces. */
-function* checkName(call: Call, { name, dryRun }: ReleaseInput): Task<Release[]> {
+function* checkName(call: HelmCall, { name, dryRun }: ReleaseInput): Task<Release[]> {
   let error = releaseNameError(name)
   if (!error) {
     const history = dryRun === 'none' ? yield* readHistory(call, name) : []
@@ -127,7 +127,7 @@ function* checkName(call: Call, { name, dryRun }: ReleaseInput): Task<Release[]>
 }
 
 /** Installs `crds/` before rendering. These objects don't belong to the release. */
-function* installCrds(call: Call, { chart, values, dryRun }: ReleaseInput): Task<void> {
+function* installCrds(call: HelmCall, { chart, values, dryRun }: ReleaseInput): Task<void> {
   const files = crdsOf(processDependencies(chart, values))
   if (files.length === 0) return
   if (dryRun !== 'none') {
@@ -145,12 +145,12 @@ function* installCrds(call: Call, { chart, values, dryRun }: ReleaseInput): Task
   call.client.invalidateDiscovery()
 }
 
-function* ensureExists(call: Call, target: Target): Task<void> {
-  const error = yield* failureOf(new Applier(call, readApplyMethod(call)).create([target]))
+function* ensureExists(call: HelmCall, target: ReleaseObject): Task<void> {
+  const error = yield* failureOf(new ReleaseApplier(call, readApplyMethod(call)).create([target]))
   if (error && !error.endsWith('already exists')) throw new HelmError(error)
 }
 
-function namespaceTarget(name: string): Target {
+function namespaceTarget(name: string): ReleaseObject {
   const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { name } } }
   return { resource: NAMESPACES, kind: object.kind, namespace: '', name, object }
 }

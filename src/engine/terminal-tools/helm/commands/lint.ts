@@ -1,6 +1,6 @@
 import { joinPath } from '../../../std/go-path'
 import type { UserFiles } from '../../../userland/files/file-system'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { unpackArchive } from '../chart/archive'
 import { assumedCapabilities } from '../chart/capabilities'
 import { readChartDirectory } from '../chart/directory'
@@ -13,7 +13,7 @@ import { boolFlag, stringFlag } from '../flags'
 import { type LintSubject, lintChart } from '../lint/lint'
 import { namesIn } from '../repository/files'
 
-export const lint: Command = {
+export const lint: HelmCommand = {
   name: 'lint',
   short: 'check a chart for mistakes',
   usage: 'PATH',
@@ -58,7 +58,7 @@ export const lint: Command = {
   },
 }
 
-function renderOptions(call: Call, log: string[]): RenderOptions {
+function renderOptions(call: HelmCall, log: string[]): RenderOptions {
   return {
     release: { name: 'test-release', namespace: call.namespace, revision: 0, isUpgrade: false },
     capabilities: assumedCapabilities(call.flags.text('kube-version')),

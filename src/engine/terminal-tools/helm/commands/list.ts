@@ -3,7 +3,7 @@ import { parseTime } from '../../../api/machinery/time'
 import { compareText } from '../../../std/go-text'
 import type { Flags } from '../../../std/pflag/flags'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { boolFlag, stringFlag } from '../flags'
 import { formatTable, outputFlag, printOutput } from '../output'
@@ -15,7 +15,7 @@ import { formatLayout } from '../templates/sprig/time-layout'
 const heading = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION']
 const states = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling']
 
-export const list: Command = {
+export const list: HelmCommand = {
   name: 'list',
   aliases: ['ls'],
   short: 'list the releases in a namespace, whatever their status',

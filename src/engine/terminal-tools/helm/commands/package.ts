@@ -1,6 +1,6 @@
 import { joinPath } from '../../../std/go-path'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { archiveOf } from '../chart/archive'
 import { checkDependencies } from '../chart/dependencies'
 import { HelmError, withContext } from '../chart/error'
@@ -12,7 +12,7 @@ import { getterFlags } from '../repository/getter'
 import { archiveName } from '../repository/index-file'
 import { parseVersion } from '../templates/semver'
 
-export const packageCommand: Command = {
+export const packageCommand: HelmCommand = {
   name: 'package',
   short: "pack a chart's directory into a .tgz",
   usage: '[CHART_PATH] [...]',

@@ -1,6 +1,6 @@
 import { joinPath } from '../../../std/go-path'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { unpackArchive } from '../chart/archive'
 import { HelmError } from '../chart/error'
 import { chartFromFiles } from '../chart/load'
@@ -8,7 +8,7 @@ import { boolFlag, stringFlag } from '../flags'
 import { writeFile } from '../repository/files'
 import { chartPathFlags, downloadChart } from '../repository/locate'
 
-export const pull: Command = {
+export const pull: HelmCommand = {
   name: 'pull',
   aliases: ['fetch'],
   short: 'download a chart from a repository',

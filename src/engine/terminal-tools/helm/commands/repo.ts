@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../std/bytes'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { inContext } from '../errors'
 import { boolFlag, stringFlag } from '../flags'
@@ -10,7 +10,7 @@ import { namesIn, readFile, writeFile } from '../repository/files'
 import { checkScheme, getterFlags, resolveUrl } from '../repository/getter'
 import {
   archiveName,
-  type IndexEntry,
+  type ChartVersion,
   indexDocument,
   indexEntry,
   parseIndex,
@@ -27,7 +27,7 @@ import {
 } from '../repository/repositories'
 import { toJson, toYaml } from '../templates/values'
 
-const add: Command = {
+const add: HelmCommand = {
   name: 'add',
   short: 'add a repository, and download its index',
   usage: '[NAME] [URL]',
@@ -61,7 +61,7 @@ const add: Command = {
   },
 }
 
-const list: Command = {
+const list: HelmCommand = {
   name: 'list',
   aliases: ['ls'],
   short: 'list the added repositories',
@@ -78,7 +78,7 @@ const list: Command = {
   },
 }
 
-const update: Command = {
+const update: HelmCommand = {
   name: 'update',
   aliases: ['up'],
   short: 'download the indexes of the added repositories again',
@@ -104,7 +104,7 @@ const update: Command = {
   },
 }
 
-const remove: Command = {
+const remove: HelmCommand = {
   name: 'remove',
   aliases: ['rm'],
   short: 'remove repositories',
@@ -123,7 +123,7 @@ const remove: Command = {
   },
 }
 
-const index: Command = {
+const index: HelmCommand = {
   name: 'index',
   short: 'write an index.yaml for the packaged charts in a directory',
   usage: '[DIR]',
@@ -150,7 +150,7 @@ const index: Command = {
 }
 
 /** Helm's `IndexDirectory`, which reads two levels and skips archives that are not charts. */
-function indexDirectory({ env, flags }: Call, directory: string): IndexEntry[] {
+function indexDirectory({ env, flags }: HelmCall, directory: string): ChartVersion[] {
   const paths = namesIn(env.files, directory).flatMap((name) => [
     name,
     ...namesIn(env.files, `${directory}/${name}`).map((inner) => `${name}/${inner}`),
@@ -167,7 +167,7 @@ function indexDirectory({ env, flags }: Call, directory: string): IndexEntry[] {
   })
 }
 
-export const repo: Command = {
+export const repo: HelmCommand = {
   name: 'repo',
   short: 'add, list, update, remove or index chart repositories',
   examples: addBuiltIn,

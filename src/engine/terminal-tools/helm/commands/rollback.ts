@@ -1,11 +1,11 @@
 import type { Task } from '../../../sim/task'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { failureOf } from '../errors'
-import { Applier } from '../release/applier'
+import { ReleaseApplier } from '../release/applier'
 import {
   applyFlags,
-  type DryRun,
+  type HelmDryRun,
   readApplyMethod,
   readDryRun,
   shouldWait,
@@ -28,7 +28,7 @@ import {
 import { deleteTargets } from '../release/targets'
 import { waitUntil } from '../release/wait'
 
-export const rollback: Command = {
+export const rollback: HelmCommand = {
   name: 'rollback',
   short: 'deploy an earlier revision again, by default the previous one',
   usage: '<RELEASE> [REVISION]',
@@ -50,9 +50,9 @@ export const rollback: Command = {
 
 /** Helm's `Rollback.Run`. It copies the stored manifest to a new revision, and renders nothing. */
 export function* rollBackRelease(
-  call: Call,
+  call: HelmCall,
   { name, revision }: { name: string; revision: number },
-  dryRun: DryRun = 'none',
+  dryRun: HelmDryRun = 'none',
 ): Task<void> {
   const history = yield* readHistory(call, name)
   const current = history.at(-1)
@@ -81,12 +81,12 @@ export function* rollBackRelease(
 }
 
 /** As in Helm, a failed hook leaves the revision pending. */
-function* deploy(call: Call, current: Release, release: Release): Task<void> {
+function* deploy(call: HelmCall, current: Release, release: Release): Task<void> {
   const { name } = release
   const originals = yield* ownedTargets(call, current, 'current release')
   const targets = yield* ownedTargets(call, release, 'new release')
   yield* runHooks(call, release, 'pre-rollback')
-  const applier = new Applier(call, release.apply_method)
+  const applier = new ReleaseApplier(call, release.apply_method)
   const applyError = yield* failureOf(applier.update(originals, targets))
   if (applyError) {
     const description = `Rollback "${name}" failed: ${applyError}`

@@ -5,17 +5,17 @@ import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { HelmError, withContext } from '../chart/error'
 import { messageOf } from '../errors'
 import { boolFlag, stringFlag } from '../flags'
 import { formatTable, outputFlag, printOutput } from '../output'
 import { builtInHint } from '../repository/built-in'
-import { type IndexEntry, versionMatcher } from '../repository/index-file'
+import { type ChartVersion, versionMatcher } from '../repository/index-file'
 import { versionConstraint, versionFlags } from '../repository/locate'
 import { readCachedIndex, readRepositories } from '../repository/repositories'
 
-interface Result extends IndexEntry {
+interface Result extends ChartVersion {
   /** The first field that matches: 0 is the name, and 3 the keywords. Lower ranks first. */
   readonly score: number
 }
@@ -26,7 +26,7 @@ const resultFlags = [
   boolFlag('fail-on-no-result', 'fail if nothing matches'),
 ]
 
-const repo: Command = {
+const repo: HelmCommand = {
   name: 'repo',
   short: 'search the names, descriptions and keywords in the added repositories',
   usage: '[keyword]',
@@ -59,7 +59,7 @@ const repo: Command = {
 }
 
 /** Returns the matching versions in order, with names of the form `REPOSITORY/CHART`. */
-function* searchIndexes(call: Call): Task<Result[]> {
+function* searchIndexes(call: HelmCall): Task<Result[]> {
   const repositories = readRepositories(call)
   if (repositories.length === 0) throw new HelmError(`no repositories configured\n${builtInHint}`)
   const findKeyword = keywordFinder(call)
@@ -87,7 +87,7 @@ function* searchIndexes(call: Call): Task<Result[]> {
 }
 
 /** The returned function gives the position of the keyword, or -1. */
-function keywordFinder({ args, flags }: Call): (line: string) => number {
+function keywordFinder({ args, flags }: HelmCall): (line: string) => number {
   const keyword = args.join(' ')
   const lowercase = bytesOf(keyword).toLowerCase()
   if (!flags.is('regexp')) return (line) => line.toLowerCase().indexOf(lowercase)
@@ -105,7 +105,7 @@ export const hubGap: Gap = {
   isDisplayOnly: true,
 }
 
-const hub: Command = {
+const hub: HelmCommand = {
   name: 'hub',
   short: 'search Artifact Hub (not available here)',
   usage: '[KEYWORD]',
@@ -116,4 +116,4 @@ const hub: Command = {
   },
 }
 
-export const search: Command = { name: 'search', short: 'search for charts', commands: [hub, repo] }
+export const search: HelmCommand = { name: 'search', short: 'search for charts', commands: [hub, repo] }

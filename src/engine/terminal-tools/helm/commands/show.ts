@@ -3,7 +3,7 @@ import { JsonPathError } from '../../../api/json-path/syntax'
 import { sortKeys } from '../../../std/go-text'
 import type { Flags } from '../../../std/pflag/flags'
 import { pathText } from '../../kubectl/printers/json-path'
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import type { Chart } from '../chart/chart'
 import { fileText } from '../chart/decode'
 import { HelmError } from '../chart/error'
@@ -12,7 +12,7 @@ import { stringFlag } from '../flags'
 import { chartPathFlags, locateChart } from '../repository/locate'
 import { toYaml } from '../templates/values'
 
-export const show: Command = {
+export const show: HelmCommand = {
   name: 'show',
   aliases: ['inspect'],
   short: 'print the parts of a chart',
@@ -32,7 +32,7 @@ function showCommand(
   name: string,
   subject: string,
   format: (chart: Chart, flags: Flags) => string,
-): Command {
+): HelmCommand {
   return {
     name,
     short: `print a chart's ${subject}`,

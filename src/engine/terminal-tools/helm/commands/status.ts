@@ -6,7 +6,7 @@ import type { Task } from '../../../sim/task'
 import { tableAcceptHeader } from '../../kubectl/commands/get/fetch'
 import { TabWriter } from '../../kubectl/printers/tab-writer'
 import { type TablePart, TablePrinter } from '../../kubectl/printers/table'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { outputFlag, outputFormat, printOutput } from '../output'
 import { revisionFlag } from '../release/flags'
 import { formatRelease } from '../release/print'
@@ -14,7 +14,7 @@ import type { Release } from '../release/release'
 import { readRelease } from '../release/storage'
 import { buildTargets, pathOf } from '../release/targets'
 
-export const status: Command = {
+export const status: HelmCommand = {
   name: 'status',
   short: "print a release's status, objects and notes",
   usage: 'RELEASE_NAME',
@@ -39,7 +39,7 @@ const workloadKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', '
 
 /** Reads the release's objects that exist, and their pods, by a key such as `v1/Service`. */
 function* readResources<T>(
-  call: Call,
+  call: HelmCall,
   release: Release,
   accept?: string,
 ): Task<{ [type: string]: T[] }> {

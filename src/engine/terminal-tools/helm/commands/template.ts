@@ -3,10 +3,10 @@ import { bytesOf } from '../../../std/bytes'
 import { groupBy } from '../../../std/group-by'
 import { pathMatcher } from '../../../std/helm-ignore'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { assumedCapabilities } from '../chart/capabilities'
 import { HelmError } from '../chart/error'
-import { joinManifests, type Source, splitManifests } from '../chart/manifests'
+import { joinManifests, type ChartYaml, splitManifests } from '../chart/manifests'
 import { RenderError, type RenderedChart, renderChart } from '../chart/render'
 import { nameAndChart, nameFlags } from '../chart/render-call'
 import { inContext } from '../errors'
@@ -18,7 +18,7 @@ import { chartFlags, loadChartAndValues } from '../release/prepare'
 import { buildTargets } from '../release/targets'
 import { writeFile } from '../repository/files'
 
-export const template: Command = {
+export const template: HelmCommand = {
   name: 'template',
   short: "print a chart's manifests without installing them",
   usage: '[NAME] [CHART]',
@@ -58,7 +58,7 @@ export const template: Command = {
   },
 }
 
-function* render(call: Call, name: string, reference: string): Task<RenderedChart> {
+function* render(call: HelmCall, name: string, reference: string): Task<RenderedChart> {
   const { flags, namespace } = call
   const assumed = assumedCapabilities(flags.text('kube-version'), flags.list('api-versions'))
   const isOnline = (yield* readDryRun(call)) === 'server' || flags.is('validate')
@@ -78,7 +78,7 @@ function* render(call: Call, name: string, reference: string): Task<RenderedChar
   return rendered
 }
 
-function* printRendered(call: Call, name: string, rendered: RenderedChart): Task<void> {
+function* printRendered(call: HelmCall, name: string, rendered: RenderedChart): Task<void> {
   const { flags } = call
   const sources = [...(flags.is('include-crds') ? rendered.crds : []), ...rendered.manifests]
   const hooks = rendered.hooks.filter(
@@ -93,7 +93,7 @@ function* printRendered(call: Call, name: string, rendered: RenderedChart): Task
   yield* call.print(`${all.map(({ path }) => `wrote ${directory}/${path}\n`).join('')}\n`)
 }
 
-function* printSources(call: Call, sources: readonly Source[], hooks: Source[]): Task<void> {
+function* printSources(call: HelmCall, sources: readonly ChartYaml[], hooks: ChartYaml[]): Task<void> {
   const text = `${joinManifests(sources).trim()}\n${joinManifests(hooks)}`
   const selected = call.flags.list('show-only').flatMap((pattern) => {
     const matches = pathMatcher(pattern)

@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { failureOf, inContext } from '../errors'
 import { boolFlag, stringFlag } from '../flags'
@@ -9,7 +9,7 @@ import { formatRelease } from '../release/print'
 import type { ReleaseHook } from '../release/release'
 import { readRelease, updateRevision } from '../release/storage'
 
-export const test: Command = {
+export const test: HelmCommand = {
   name: 'test',
   short: "run a release's test hooks",
   usage: '[RELEASE]',
@@ -40,7 +40,7 @@ export const test: Command = {
   },
 }
 
-function* printLogs(call: Call, hooks: readonly ReleaseHook[]): Task<void> {
+function* printLogs(call: HelmCall, hooks: readonly ReleaseHook[]): Task<void> {
   yield* call.print('\n')
   for (const { name } of hooks.filter(({ kind }) => kind === 'Pod')) {
     const request = readLog(call, { namespace: call.namespace, name })

@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { HelmError } from '../chart/error'
 import { sortByKind, uninstallOrder } from '../chart/manifests'
 import { failureOf, inContext } from '../errors'
@@ -16,10 +16,10 @@ import {
   supersede,
   updateRevision,
 } from '../release/storage'
-import { buildTargets, deleteTargets, isKept, type Target } from '../release/targets'
+import { buildTargets, deleteTargets, isKept, type ReleaseObject } from '../release/targets'
 import { waitUntil } from '../release/wait'
 
-export const uninstall: Command = {
+export const uninstall: HelmCommand = {
   name: 'uninstall',
   aliases: ['del', 'delete', 'un'],
   short: "delete a release's objects and its history",
@@ -61,10 +61,10 @@ export const uninstall: Command = {
 
 /** Helm's `Uninstall.Run`. Returns the objects that their resource policy has kept. */
 export function* uninstallRelease(
-  call: Call,
+  call: HelmCall,
   history: readonly Release[],
   propagationPolicy?: string,
-): Task<Target[]> {
+): Task<ReleaseObject[]> {
   const release = history.at(-1)
   if (!release) return []
   const { name, info } = release

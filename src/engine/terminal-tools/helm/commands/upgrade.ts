@@ -1,11 +1,11 @@
 import type { Task } from '../../../sim/task'
-import type { Call, Command } from '../call'
+import type { HelmCall, HelmCommand } from '../call'
 import { coalesceTables, copyValues } from '../chart/coalesce'
 import { HelmError } from '../chart/error'
 import { failureOf, inContext } from '../errors'
 import { boolFlag } from '../flags'
 import { outputFormat } from '../output'
-import { Applier } from '../release/applier'
+import { ReleaseApplier } from '../release/applier'
 import { deployFlags, shouldRollBack, shouldWait, updateFlags } from '../release/flags'
 import { runHooks } from '../release/hooks'
 import { untilInterrupted } from '../release/interrupt'
@@ -25,7 +25,7 @@ import { waitUntil } from '../release/wait'
 import { installRelease } from './install'
 import { rollBackRelease } from './rollback'
 
-export const upgrade: Command = {
+export const upgrade: HelmCommand = {
   name: 'upgrade',
   short: "change a release's chart or values, as a new revision",
   usage: '[RELEASE] [CHART]',
@@ -55,13 +55,13 @@ export const upgrade: Command = {
   },
 }
 
-function* isInstalled(call: Call, name: string): Task<boolean> {
+function* isInstalled(call: HelmCall, name: string): Task<boolean> {
   const last = (yield* readHistory(call, name)).at(-1)
   return last !== undefined && last.info.status !== 'uninstalled'
 }
 
 /** Helm's `Upgrade.Run`. */
-function* upgradeRelease(call: Call, input: ReleaseInput): Task<Release> {
+function* upgradeRelease(call: HelmCall, input: ReleaseInput): Task<Release> {
   const { name } = input
   const history = yield* readHistory(call, name)
   const current = currentRevision(name, history)
@@ -80,7 +80,7 @@ function* upgradeRelease(call: Call, input: ReleaseInput): Task<Release> {
   }
 
   yield* createRevision(call, release, history)
-  const applier = new Applier(call, release.apply_method)
+  const applier = new ReleaseApplier(call, release.apply_method)
   function* deploy(): Task<void> {
     yield* inContext('pre-upgrade hooks failed', runHooks(call, release, 'pre-upgrade'))
     yield* applier.update(originals, targets)
@@ -134,7 +134,7 @@ function currentRevision(name: string, history: readonly Release[]): Release {
 }
 
 /** Helm's `reuseValues`. Without a flag, the old values survive only if there are no new ones. */
-function withReusedValues({ flags }: Call, input: ReleaseInput, current: Release): ReleaseInput {
+function withReusedValues({ flags }: HelmCall, input: ReleaseInput, current: Release): ReleaseInput {
   if (flags.is('reset-values')) return input
   const old = copyValues(current.config ?? {})
   if (!flags.is('reuse-values') && !flags.is('reset-then-reuse-values')) {

@@ -1,10 +1,10 @@
 import { buildInfo } from '../build-info'
-import type { Command } from '../call'
+import type { HelmCommand } from '../call'
 import { runTemplates } from '../chart/render'
 import { templateHost } from '../chart/render-call'
 import { boolFlag, stringFlag } from '../flags'
 
-export const version: Command = {
+export const version: HelmCommand = {
   name: 'version',
   short: 'print the version of Helm that Kubarium simulates',
   flags: [

@@ -16,14 +16,14 @@ import { decodeRelease } from '../release/encoding'
 import type { Release } from '../release/release'
 import type { TemplateHost } from '../templates/host'
 
-export interface Snapshot {
+export interface ChartSnapshot {
   readonly home: UserFiles
   readonly objects: readonly KubeObject[]
   readonly now: Micros
 }
 
 /** Returns the latest revision of each installed release, the most recently changed first. */
-export function installedReleases({ objects }: Snapshot): readonly Omit<Release, 'labels'>[] {
+export function installedReleases({ objects }: ChartSnapshot): readonly Omit<Release, 'labels'>[] {
   const revisionOf = ({ metadata }: Secret) => Number(metadata.labels?.version)
   const secrets = (objects as readonly Secret[])
     .filter(({ kind, metadata }) => kind === 'Secret' && metadata.labels?.owner === 'helm')
@@ -41,7 +41,7 @@ export function installedReleases({ objects }: Snapshot): readonly Omit<Release,
   })
 }
 
-export function capabilitiesOf({ objects }: Snapshot): Capabilities {
+export function capabilitiesOf({ objects }: ChartSnapshot): Capabilities {
   const builtIn = API_GROUPS.flatMap(({ name, versions }) =>
     versions.flatMap(({ version, resources }) =>
       resources.map(({ kind }) => `${name && `${name}/`}${version}/${kind}`),
@@ -59,7 +59,7 @@ export function capabilitiesOf({ objects }: Snapshot): Capabilities {
 }
 
 /** Random values don't come from the run, and are the same in each preview, so only edits show. */
-export function previewHost({ objects, now }: Snapshot): TemplateHost {
+export function previewHost({ objects, now }: ChartSnapshot): TemplateHost {
   const random = randomStream(0, 'preview')
   return {
     now: Math.floor(now / 1000),

@@ -8,13 +8,13 @@ import type { ChartFile } from '../chart/chart'
 import { checkDependencies } from '../chart/dependencies'
 import { readChartDirectory } from '../chart/directory'
 import { chartFromFiles } from '../chart/load'
-import type { Snapshot } from './cluster-snapshot'
+import type { ChartSnapshot } from './cluster-snapshot'
 import { previewChart } from './preview'
 
 /** `snapshot` is undefined until the user's computer is first used. Throws Helm's errors. */
 export function inspectChart(
   request: HelmRequest,
-  snapshot: Snapshot | undefined,
+  snapshot: ChartSnapshot | undefined,
 ): ChartInspection | undefined {
   if (!snapshot) return undefined
   const files = editedFiles(snapshot.home, request)

@@ -8,13 +8,13 @@ import { chartFromFiles } from '../chart/load'
 import { joinManifests } from '../chart/manifests'
 import { RenderError, renderChart } from '../chart/render'
 import { messageOf } from '../errors'
-import { capabilitiesOf, installedReleases, previewHost, type Snapshot } from './cluster-snapshot'
+import { capabilitiesOf, installedReleases, previewHost, type ChartSnapshot } from './cluster-snapshot'
 
 /** Renders what `helm upgrade` would for the chart's release, or `helm install` if it has none. */
 export function previewChart(
   files: readonly ChartFile[],
   { chart: directory, file }: { readonly chart: string; readonly file: string },
-  snapshot: Snapshot,
+  snapshot: ChartSnapshot,
 ): ChartPreview {
   const edited = file.slice(directory.length + 1)
   const isValues = edited !== 'values.yaml' && /^(ci\/)?[^/]*values[^/]*\.ya?ml$/.test(edited)
@@ -47,7 +47,7 @@ export function previewChart(
   }
 }
 
-function releaseOf({ metadata }: Chart, directory: string, snapshot: Snapshot) {
+function releaseOf({ metadata }: Chart, directory: string, snapshot: ChartSnapshot) {
   const words = directory
     .replace(/.*\//, '')
     .toLowerCase()
@@ -66,7 +66,7 @@ function releaseOf({ metadata }: Chart, directory: string, snapshot: Snapshot) {
   }
 }
 
-function currentNamespace({ home }: Snapshot): string {
+function currentNamespace({ home }: ChartSnapshot): string {
   const config = readConfigFile({ files: home }, '.kube/config')
   const current = config?.contexts?.find(({ name }) => name === config['current-context'])
   return current?.context.namespace || 'default'

@@ -2,15 +2,15 @@
 
 import { goType } from '../../../std/go-template/values'
 import type { Fields } from '../../../std/plain-object'
-import type { Metadata } from '../chart/chart'
+import type { ChartMetadata } from '../chart/chart'
 import { metadataStruct } from '../chart/metadata'
 import { parseVersion } from '../templates/semver'
-import type { Finding } from './finding'
+import type { LintFinding } from './finding'
 
 const requestUrl = /^[a-z][a-z\d+.-]*:/i
 
 /** `raw` is the file as it was parsed, with its unknown fields and original types. */
-export function* lintChartFile(metadata: Partial<Metadata>, raw: Fields): Generator<Finding> {
+export function* lintChartFile(metadata: Partial<ChartMetadata>, raw: Fields): Generator<LintFinding> {
   const { name, apiVersion = '', version = '', icon } = metadata
   const known = Object.keys(metadataStruct.fields).map((field) => field.toLowerCase())
   const unknown = Object.keys(raw).find((key) => !known.includes(key.toLowerCase()))
@@ -51,7 +51,7 @@ export function* lintChartFile(metadata: Partial<Metadata>, raw: Fields): Genera
   }
 }
 
-function maintainerProblem({ maintainers = [] }: Partial<Metadata>): string | undefined {
+function maintainerProblem({ maintainers = [] }: Partial<ChartMetadata>): string | undefined {
   if (!maintainers.every(Boolean)) return 'a maintainer entry is empty'
   for (const { name, email, url } of maintainers) {
     if (!name) return 'each maintainer requires a name'

@@ -1,1 +1,1 @@
-export type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', text: string]
+export type LintFinding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', text: string]

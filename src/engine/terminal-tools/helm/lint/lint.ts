@@ -11,7 +11,7 @@ import { schemaReport } from '../chart/schema'
 import { messageOf } from '../errors'
 import { parseValues, type Values } from '../templates/values'
 import { lintChartFile } from './chart-file'
-import type { Finding } from './finding'
+import type { LintFinding } from './finding'
 import { lintCrds, lintTemplate } from './objects'
 
 export interface LintSubject {
@@ -27,7 +27,7 @@ export function* lintChart(
   { path, files, hasTemplates }: LintSubject,
   values: Values,
   options: RenderOptions,
-): Generator<Finding> {
+): Generator<LintFinding> {
   yield* about('Chart.yaml', lintMetadata(files))
   yield* about('values.yaml', lintValues(files, values, options))
   if (hasTemplates) yield* lintTemplates(files, values, options)
@@ -51,7 +51,7 @@ export function* lintChart(
 }
 
 /** Puts a path before each finding. A failure of the rules becomes the last finding. */
-function* about(path: string, findings: Iterable<Finding>): Generator<Finding> {
+function* about(path: string, findings: Iterable<LintFinding>): Generator<LintFinding> {
   try {
     for (const [severity, text] of findings) yield [severity, `${path}: ${text}`]
   } catch (error) {
@@ -62,7 +62,7 @@ function* about(path: string, findings: Iterable<Finding>): Generator<Finding> {
 const contentOf = (files: readonly ChartFile[], name: string): string | undefined =>
   files.find((file) => file.name === name)?.data
 
-function* lintMetadata(files: readonly ChartFile[]): Generator<Finding> {
+function* lintMetadata(files: readonly ChartFile[]): Generator<LintFinding> {
   const data = contentOf(files, 'Chart.yaml') ?? ''
   try {
     yield* lintChartFile(parseMetadata(data), loadValues(data))
@@ -75,7 +75,7 @@ function* lintValues(
   files: readonly ChartFile[],
   overrides: Values,
   { skipSchemaValidation }: RenderOptions,
-): Generator<Finding> {
+): Generator<LintFinding> {
   const data = contentOf(files, 'values.yaml')
   if (data === undefined) return yield ['INFO', 'file does not exist']
   const defaults = parseValues(fileText(data))
@@ -90,7 +90,7 @@ function* lintTemplates(
   files: readonly ChartFile[],
   values: Values,
   options: RenderOptions,
-): Generator<Finding> {
+): Generator<LintFinding> {
   try {
     const chart = processDependencies(chartFromFiles(files), values, options.host.log)
     const outputs = renderFiles(chart, values, options)

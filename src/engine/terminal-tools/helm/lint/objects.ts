@@ -7,7 +7,7 @@ import { goQuote } from '../../../std/go-text'
 import { yamlDocuments } from '../chart/decode'
 import { withContext } from '../chart/error'
 import { type Head, parseHead } from '../chart/manifests'
-import type { Finding } from './finding'
+import type { LintFinding } from './finding'
 
 /** The removed APIs that charts commonly used, with minor versions of Kubernetes. */
 const removedApis: readonly [type: RegExp, deprecated: number, removed: number, group: string][] = [
@@ -25,7 +25,7 @@ const removedApis: readonly [type: RegExp, deprecated: number, removed: number, 
 ]
 
 /** `minor` is the minor version of Kubernetes. Throws if the output isn't valid YAML. */
-export function* lintTemplate(path: string, output: string, minor: number): Generator<Finding> {
+export function* lintTemplate(path: string, output: string, minor: number): Generator<LintFinding> {
   const extension = /\.[^./]*$/.exec(path)?.[0] ?? ''
   if (extension === '.tpl' || extension === '.txt') return
   if (extension !== '.yaml' && extension !== '.yml') {
@@ -50,7 +50,7 @@ export function* lintTemplate(path: string, output: string, minor: number): Gene
   }
 }
 
-export function* lintCrds(text: string): Generator<Finding> {
+export function* lintCrds(text: string): Generator<LintFinding> {
   const [group, kind] = ['apiextensions.k8s.io', 'CustomResourceDefinition']
   for (const head of parseHeads(text)) {
     if (!head.apiVersion.startsWith(group)) yield ['ERROR', `apiVersion is not in '${group}'`]

@@ -6,36 +6,36 @@ import type { ApiRequest } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { statusOf } from '../../kubectl/failure'
 import { typeOfObject } from '../../kubectl/writing/local-patch'
-import { contentTypes, type PatchType } from '../../kubectl/writing/writing'
-import type { Call } from '../call'
+import { contentTypes, type PatchFlavor } from '../../kubectl/writing/writing'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { failureOf, forEachJoined, inContext } from '../errors'
 import type { Release } from './release'
-import { deleteTargets, findTarget, isKept, pathOf, readLive, type Target } from './targets'
+import { deleteTargets, findTarget, isKept, pathOf, readLive, type ReleaseObject } from './targets'
 
 const fieldManager = 'helm'
 
 /** Writes objects with one apply method, like `Create` and `Update` of Helm's `kube.Client`. */
-export class Applier {
+export class ReleaseApplier {
   /** The objects that `update` has created, for `--cleanup-on-fail`. */
-  readonly created: Target[] = []
-  readonly #call: Call
+  readonly created: ReleaseObject[] = []
+  readonly #call: HelmCall
   readonly #isServerSide: boolean
 
-  constructor(call: Call, method: Release['apply_method']) {
+  constructor(call: HelmCall, method: Release['apply_method']) {
     this.#call = call
     this.#isServerSide = method === 'ssa'
   }
 
   /** Returns the targets with their final names, which differ for `generateName`. */
-  *create(targets: readonly Target[]): Task<Target[]> {
-    const created: Target[] = []
+  *create(targets: readonly ReleaseObject[]): Task<ReleaseObject[]> {
+    const created: ReleaseObject[] = []
     yield* forEachJoined(targets, '\n', (target) => this.#create(target, created))
     return created
   }
 
   /** Creates or updates `targets`, and then deletes the `originals` that are not among them. */
-  *update(originals: readonly Target[], targets: readonly Target[]): Task<void> {
+  *update(originals: readonly ReleaseObject[], targets: readonly ReleaseObject[]): Task<void> {
     const call = this.#call
     if (this.#isServerSide && (call.flags.is('force-replace') || call.flags.is('force'))) {
       throw new HelmError(
@@ -66,7 +66,7 @@ export class Applier {
     }
   }
 
-  *#create(target: Target, created: Target[]): Task<void> {
+  *#create(target: ReleaseObject, created: ReleaseObject[]): Task<void> {
     const path = resourcePath(target.resource, { namespace: target.namespace })
     const { metadata } = yield* this.#isServerSide
       ? this.#apply(target)
@@ -74,7 +74,7 @@ export class Applier {
     created.push({ ...target, name: metadata.name })
   }
 
-  *#update(target: Target, original: KubeObject, live: KubeObject): Task<void> {
+  *#update(target: ReleaseObject, original: KubeObject, live: KubeObject): Task<void> {
     const { object, name } = target
     if (this.#isServerSide) {
       yield* this.#migrateToServerSide(target, live)
@@ -98,7 +98,7 @@ export class Applier {
     }
   }
 
-  *#apply(target: Target): Task<KubeObject> {
+  *#apply(target: ReleaseObject): Task<KubeObject> {
     const force = String(this.#call.flags.is('force-conflicts'))
     const { status, body } = yield* this.#call.client.send<KubeObject>({
       method: 'PATCH',
@@ -117,7 +117,7 @@ export class Applier {
   }
 
   /** Takes over the fields that Helm wrote with client-side apply, which would otherwise conflict. */
-  *#migrateToServerSide(target: Target, { metadata }: KubeObject): Task<void> {
+  *#migrateToServerSide(target: ReleaseObject, { metadata }: KubeObject): Task<void> {
     const isClientSide = ({ manager, operation }: ManagedFieldsEntry) =>
       manager === fieldManager && operation === 'Update'
     if (!metadata.managedFields?.some(isClientSide)) return
@@ -125,7 +125,7 @@ export class Applier {
     yield* this.#patch(target, 'json', [{ op: 'replace', path: '/metadata/managedFields', value }])
   }
 
-  #patch(target: Target, type: PatchType, body: unknown): Task<KubeObject> {
+  #patch(target: ReleaseObject, type: PatchFlavor, body: unknown): Task<KubeObject> {
     return this.#write({
       method: 'PATCH',
       path: pathOf(target),

@@ -4,16 +4,16 @@ import { apiVersionOf, resourcePath } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { refusedGap } from '../../../std/gap'
 import { fail } from '../../../std/go-template/syntax'
-import type { ObjectList } from '../../kubectl/client'
+import type { KubectlList } from '../../kubectl/client'
 import { statusOf } from '../../kubectl/failure'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import type { Capabilities } from '../chart/capabilities'
 import { HelmError } from '../chart/error'
 import { templateHost } from '../chart/render-call'
 import { failWithGap, type TemplateHost } from '../templates/host'
 
 /** Helm's `getCapabilities`. */
-export function* clusterCapabilities(call: Call): Task<Capabilities> {
+export function* clusterCapabilities(call: HelmCall): Task<Capabilities> {
   const { gitVersion, major, minor } = yield* call.serverVersion()
   const names = (yield* call.client.resources()).flatMap((resource) => [
     apiVersionOf(resource),
@@ -35,7 +35,7 @@ const lookupsMax = 2000
  * assumes that new lookups find nothing. If their requests do find something, it renders again.
  */
 export function* renderWithHost<T>(
-  call: Call,
+  call: HelmCall,
   isOnline: boolean,
   render: (host: TemplateHost) => T,
 ): Task<T> {
@@ -73,7 +73,7 @@ export function* renderWithHost<T>(
   )
 }
 
-function* fetchAnswer({ client }: Call, [apiVersion, kind, namespace, name]: Query): Task<Answer> {
+function* fetchAnswer({ client }: HelmCall, [apiVersion, kind, namespace, name]: Query): Task<Answer> {
   const resource = yield* client.kind(apiVersion, kind)
   if (!resource) {
     if ((yield* client.resources()).some((other) => apiVersionOf(other) === apiVersion))
@@ -81,10 +81,10 @@ function* fetchAnswer({ client }: Call, [apiVersion, kind, namespace, name]: Que
     return `unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}: the server could not find the requested resource`
   }
   const path = resourcePath(resource, { namespace, name })
-  const { status, body } = yield* client.send<ObjectList>({ method: 'GET', path })
+  const { status, body } = yield* client.send<KubectlList>({ method: 'GET', path })
   if (status === 404) return undefined
   if (status !== 200) return statusOf(status, body).message ?? ''
   if (name) return body
-  const items = (body as ObjectList).items.map((item) => ({ apiVersion, kind, ...item }))
+  const items = (body as KubectlList).items.map((item) => ({ apiVersion, kind, ...item }))
   return { ...body, items }
 }

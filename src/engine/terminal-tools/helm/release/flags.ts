@@ -4,7 +4,7 @@ import type { Task } from '../../../sim/task'
 import { ignoredGap } from '../../../std/gap'
 import type { Flag } from '../../../std/pflag/flags'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { boolFlag, stringFlag } from '../flags'
 import { outputFlag } from '../output'
@@ -79,13 +79,13 @@ export const deployFlags: readonly Flag[] = [
   ...defineUnreadFlags({ redundant: 'disable-openapi-validation' }),
 ]
 
-export const shouldRollBack = (call: Call): boolean =>
+export const shouldRollBack = (call: HelmCall): boolean =>
   call.flags.is('rollback-on-failure') || call.flags.is('atomic')
 
-export const shouldWait = (call: Call): boolean =>
+export const shouldWait = (call: HelmCall): boolean =>
   !['hookOnly', 'false'].includes(call.flags.text('wait')) || shouldRollBack(call)
 
-export function* validateWaitFlag(call: Call): Task<void> {
+export function* validateWaitFlag(call: HelmCall): Task<void> {
   const value = call.flags.text('wait')
   if (value === 'true' || value === 'false') {
     yield* call.log(
@@ -107,7 +107,7 @@ export function* validateWaitFlag(call: Call): Task<void> {
 }
 
 /** cobra's `MarkFlagsMutuallyExclusive`, which counts a flag that is set to false too. */
-export function validateForceFlags({ flags }: Call): void {
+export function validateForceFlags({ flags }: HelmCall): void {
   const other = ['force', 'force-replace'].find((name) => flags.has(name))
   if (!other || !flags.has('force-conflicts')) return
   const group = [other, 'force-conflicts']
@@ -116,9 +116,9 @@ export function validateForceFlags({ flags }: Call): void {
   )
 }
 
-export type DryRun = 'none' | 'client' | 'server'
+export type HelmDryRun = 'none' | 'client' | 'server'
 
-export function* readDryRun(call: Call): Task<DryRun> {
+export function* readDryRun(call: HelmCall): Task<HelmDryRun> {
   const value = call.flags.text('dry-run')
   if (value === 'none' || value === 'client' || value === 'server') return value
   if (!['unset', 'true', 'false'].includes(value)) {
@@ -134,7 +134,7 @@ export function* readDryRun(call: Call): Task<DryRun> {
 }
 
 /** Reads `--server-side`. `auto` keeps the method of the `previous` revision, if there is one. */
-export function readApplyMethod({ flags }: Call, previous?: Release): 'ssa' | 'csa' {
+export function readApplyMethod({ flags }: HelmCall, previous?: Release): 'ssa' | 'csa' {
   const value = flags.text('server-side')
   if (value === 'auto') return previous ? (previous.apply_method ?? 'csa') : 'ssa'
   if (value === 'true' || value === 'false') return value === 'true' ? 'ssa' : 'csa'

@@ -5,13 +5,13 @@ import { PODS } from '../../../api/resources'
 import type { ApiRequest } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { compareText } from '../../../std/go-text'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { failureOf, inContext } from '../errors'
-import { Applier } from './applier'
+import { ReleaseApplier } from './applier'
 import { type Release, type ReleaseHook, timestamp } from './release'
 import { updateRevision } from './storage'
-import { buildTargets, deleteTargets, type Target } from './targets'
+import { buildTargets, deleteTargets, type ReleaseObject } from './targets'
 import { waitUntil } from './wait'
 
 /** Returns the hooks for an event such as `pre-install`, by weight and then by name. */
@@ -21,7 +21,7 @@ export function hooksFor({ hooks = [] }: Release, event: string): ReleaseHook[] 
     .sort((a, b) => (a.weight ?? 0) - (b.weight ?? 0) || compareText(a.name, b.name))
 }
 
-export function* runHooks(call: Call, release: Release, event: string): Task<void> {
+export function* runHooks(call: HelmCall, release: Release, event: string): Task<void> {
   if (call.flags.is('no-hooks')) return
   const runner = new HookRunner(call, release, event)
   const error = yield* failureOf(runner.run(hooksFor(release, event)))
@@ -31,12 +31,12 @@ export function* runHooks(call: Call, release: Release, event: string): Task<voi
 
 /** Runs the hooks of one event. They are deleted only afterwards, since later ones may need them. */
 export class HookRunner {
-  readonly #call: Call
+  readonly #call: HelmCall
   readonly #release: Release
   readonly #event: string
-  readonly #finished: { hook: ReleaseHook; targets: Target[]; policy: string }[] = []
+  readonly #finished: { hook: ReleaseHook; targets: ReleaseObject[]; policy: string }[] = []
 
-  constructor(call: Call, release: Release, event: string) {
+  constructor(call: HelmCall, release: Release, event: string) {
     this.#call = call
     this.#release = release
     this.#event = event
@@ -64,9 +64,9 @@ export class HookRunner {
     }
   }
 
-  *#createAndWait(hook: ReleaseHook, written: readonly Target[]): Task<void> {
+  *#createAndWait(hook: ReleaseHook, written: readonly ReleaseObject[]): Task<void> {
     const call = this.#call
-    const creation = new Applier(call, this.#release.apply_method).create(written)
+    const creation = new ReleaseApplier(call, this.#release.apply_method).create(written)
     const targets = yield* inContext(`warning: Hook ${this.#event} ${hook.path} failed`, creation)
     const error = yield* failureOf(waitUntil(call, targets, 'complete'))
     const policy = error ? 'hook-failed' : 'hook-succeeded'
@@ -78,7 +78,7 @@ export class HookRunner {
     if (error) throw new HelmError(error)
   }
 
-  *#deleteByPolicy(hook: ReleaseHook, targets: readonly Target[], policy: string): Task<void> {
+  *#deleteByPolicy(hook: ReleaseHook, targets: readonly ReleaseObject[], policy: string): Task<void> {
     const policies = hook.delete_policies?.length ? hook.delete_policies : ['before-hook-creation']
     // Deleting a CRD would delete all of its objects.
     if (hook.kind === 'CustomResourceDefinition' || !policies.includes(policy)) return
@@ -87,7 +87,7 @@ export class HookRunner {
   }
 }
 
-function* printLogs(call: Call, { kind, namespace, name }: Target): Task<void> {
+function* printLogs(call: HelmCall, { kind, namespace, name }: ReleaseObject): Task<void> {
   if (kind !== 'Job' && kind !== 'Pod') return
   const query: ApiRequest['query'] =
     kind === 'Job'
@@ -101,7 +101,7 @@ function* printLogs(call: Call, { kind, namespace, name }: Target): Task<void> {
 }
 
 export function readLog(
-  call: Call,
+  call: HelmCall,
   { namespace, name }: { namespace?: string; name: string },
   container = '',
 ): Task<string> {

@@ -2,11 +2,11 @@
 
 import type { Labels } from '../../../api/machinery/selectors'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { inContext } from '../errors'
 import type { Release } from './release'
-import { buildTargets, readLive, type Target } from './targets'
+import { buildTargets, readLive, type ReleaseObject } from './targets'
 
 const ownerLabels = { 'app.kubernetes.io/managed-by': 'Helm' }
 
@@ -16,7 +16,7 @@ const ownerAnnotations = ({ name, namespace }: Release) => ({
 })
 
 /** Returns a release's objects with the ownership metadata. `subject` names it in errors. */
-export function* ownedTargets(call: Call, release: Release, subject = 'release'): Task<Target[]> {
+export function* ownedTargets(call: HelmCall, release: Release, subject = 'release'): Task<ReleaseObject[]> {
   const context = `unable to build kubernetes objects from ${subject} manifest`
   return (yield* inContext(context, buildTargets(call, release.manifest))).map((target) => {
     const { metadata } = target.object
@@ -34,11 +34,11 @@ export function* ownedTargets(call: Call, release: Release, subject = 'release')
  * the release.
  */
 export function* findAdoptable(
-  call: Call,
+  call: HelmCall,
   release: Release,
-  targets: readonly Target[],
-): Task<Target[]> {
-  const existing: Target[] = []
+  targets: readonly ReleaseObject[],
+): Task<ReleaseObject[]> {
+  const existing: ReleaseObject[] = []
   for (const target of targets) {
     if (!target.name && target.object.metadata.generateName) continue
     const subject = `${target.kind} "${target.name}" in namespace "${target.namespace}"`

@@ -4,12 +4,12 @@ import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
 import type { Flag } from '../../../std/pflag/flags'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { defaultCapabilities } from '../chart/capabilities'
 import type { Chart } from '../chart/chart'
 import { checkInstallable, missingDependencies } from '../chart/dependencies'
 import { HelmError } from '../chart/error'
-import { joinManifests, type Manifest } from '../chart/manifests'
+import { joinManifests, type ChartManifest } from '../chart/manifests'
 import { renderChart } from '../chart/render'
 import { readValueFlags, valueFlags } from '../chart/value-flags'
 import { boolFlag } from '../flags'
@@ -19,7 +19,7 @@ import { chartPathFlags, locateChart } from '../repository/locate'
 import type { Values } from '../templates/values'
 import { clusterCapabilities, renderWithHost } from './cluster-render'
 import {
-  type DryRun,
+  type HelmDryRun,
   readApplyMethod,
   readDryRun,
   validateForceFlags,
@@ -43,11 +43,11 @@ export interface ReleaseInput {
   readonly name: string
   readonly chart: Chart
   readonly values: Values
-  readonly dryRun: DryRun
+  readonly dryRun: HelmDryRun
 }
 
 export function* loadChartAndValues(
-  call: Call,
+  call: HelmCall,
   reference: string,
 ): Task<Pick<ReleaseInput, 'chart' | 'values'>> {
   let chart = yield* locateChart(call, reference)
@@ -62,7 +62,7 @@ export function* loadChartAndValues(
 }
 
 /** Validates `deployFlags`, and returns the mode of `--dry-run`. */
-export function* validateDeployFlags(call: Call): Task<DryRun> {
+export function* validateDeployFlags(call: HelmCall): Task<HelmDryRun> {
   outputFormat(call)
   yield* validateWaitFlag(call)
   validateForceFlags(call)
@@ -78,7 +78,7 @@ export function* validateDeployFlags(call: Call): Task<DryRun> {
 }
 
 /** Renders a pending revision: an upgrade that follows `last`, or else an install. */
-export function* prepareRelease(call: Call, input: ReleaseInput, last?: Release): Task<Release> {
+export function* prepareRelease(call: HelmCall, input: ReleaseInput, last?: Release): Task<Release> {
   const { name, chart, values, dryRun } = input
   const { flags, namespace } = call
   const version = (last?.version ?? 0) + 1
@@ -116,7 +116,7 @@ export function* prepareRelease(call: Call, input: ReleaseInput, last?: Release)
   }
 }
 
-function hideSecret(document: Manifest): Manifest {
+function hideSecret(document: ChartManifest): ChartManifest {
   if (document.apiVersion !== 'v1' || document.kind !== 'Secret') return document
   return { ...document, manifest: '# HIDDEN: The Secret output has been suppressed' }
 }

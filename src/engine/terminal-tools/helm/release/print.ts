@@ -4,7 +4,7 @@ import { parseTime } from '../../../api/machinery/time'
 import type { Task } from '../../../sim/task'
 import { formatDate } from '../../../userland/shell/dates'
 import { yamlText } from '../../kubectl/printers/yaml'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { joinManifests } from '../chart/manifests'
 import { printOutput } from '../output'
 import { computedValues, type Release } from './release'
@@ -20,7 +20,7 @@ interface Sections {
 }
 
 /** Prints the result of an install or an upgrade. */
-export function printRelease(call: Call, release: Release): Task<void> {
+export function printRelease(call: HelmCall, release: Release): Task<void> {
   const sections = { hasDetails: call.flags.is('debug'), hasNotes: !call.flags.is('hide-notes') }
   return printOutput(call, { ...release, labels: undefined }, formatRelease(release, sections))
 }

@@ -10,7 +10,7 @@ import type { KubeObject } from '../../../api/object'
 import { type Micros, seconds } from '../../../sim/time'
 
 /** Why an object is not ready. Waiting for an object ends when it has `Failed`. */
-export interface Problem {
+export interface UnreadyReason {
   readonly status: 'InProgress' | 'Failed' | 'Terminating' | 'NotFound' | 'Unknown'
   readonly message: string
 }
@@ -25,8 +25,8 @@ interface Observed extends KubeObject {
 /** How long a pod may be unschedulable before it counts as failed. */
 const scheduleWindow = seconds(15)
 
-const inProgress = (message: string): Problem => ({ status: 'InProgress', message })
-const failed = (message = ''): Problem => ({ status: 'Failed', message })
+const inProgress = (message: string): UnreadyReason => ({ status: 'InProgress', message })
+const failed = (message = ''): UnreadyReason => ({ status: 'Failed', message })
 const unless = (isMet: unknown, message: string) => (isMet ? undefined : inProgress(message))
 const tooFew = (label: string, actual = 0, wanted = 0) =>
   unless(actual >= wanted, `${label}: ${actual}/${wanted}`)
@@ -35,7 +35,7 @@ const tooMany = (actual = 0, wanted = 0) =>
 const isTrue = (object: Observed, type: string) => findCondition(object, type)?.status === 'True'
 
 /** kstatus's `Compute`. Undefined if the object is ready. */
-export function readinessProblem(object: Observed, now: Micros): Problem | undefined {
+export function readinessProblem(object: Observed, now: Micros): UnreadyReason | undefined {
   const {
     kind,
     apiVersion,
@@ -61,7 +61,7 @@ export function readinessProblem(object: Observed, now: Micros): Problem | undef
 }
 
 /** Undefined if a Job or a pod has succeeded, and for all other kinds. */
-export function completionProblem(object: KubeObject): Problem | undefined {
+export function completionProblem(object: KubeObject): UnreadyReason | undefined {
   if (object.kind === 'Job' && object.apiVersion === 'batch/v1') {
     return jobFailure(object as Job) ?? unless(isTrue(object, 'Complete'), 'Job in progress')
   }
@@ -71,14 +71,14 @@ export function completionProblem(object: KubeObject): Problem | undefined {
   return unless(phase === 'Succeeded', 'Pod in progress')
 }
 
-function jobFailure(job: Job): Problem | undefined {
+function jobFailure(job: Job): UnreadyReason | undefined {
   if (!isTrue(job, 'Failed')) return undefined
   return failed(
     `Job Failed. failed: ${job.status?.failed ?? 0}/${job.spec?.completions ?? job.spec?.parallelism}`,
   )
 }
 
-const rules: { readonly [type: string]: (object: never, now: Micros) => Problem | undefined } = {
+const rules: { readonly [type: string]: (object: never, now: Micros) => UnreadyReason | undefined } = {
   'apps/v1/Deployment': (deployment: Deployment) => {
     const { spec, status } = deployment
     const reason = findCondition(deployment, 'Progressing')?.reason

@@ -4,13 +4,13 @@ import type { Labels } from '../../../api/machinery/selectors'
 import { formatMicroTime } from '../../../api/machinery/time'
 import { encodeBase64 } from '../../../std/base64'
 import { sortKeys } from '../../../std/go-text'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import type { Chart, ChartFile } from '../chart/chart'
 import { coalesceValues } from '../chart/coalesce'
 import type { Hook } from '../chart/manifests'
 import type { Values } from '../templates/values'
 
-export type Status =
+export type ReleaseStatus =
   | 'deployed'
   | 'failed'
   | 'superseded'
@@ -26,7 +26,7 @@ export interface Release {
     readonly last_deployed?: string
     deleted?: string
     description?: string
-    status: Status
+    status: ReleaseStatus
     readonly notes?: string
   }
   readonly chart: ReturnType<typeof storedChart>
@@ -71,5 +71,5 @@ export function computedValues({ chart: { metadata, values }, config = {} }: Rel
 }
 
 /** Returns the current time in Go's `RFC3339Nano`. */
-export const timestamp = ({ env }: Call): string =>
+export const timestamp = ({ env }: HelmCall): string =>
   formatMicroTime(env.now()).replace(/\.?0*Z$/, 'Z')

@@ -6,12 +6,12 @@ import { SECRETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../../std/base64'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { failureOf, inContext } from '../errors'
 import { decodeRelease, encodeRelease } from './encoding'
 import { releaseNameError } from './name'
-import type { Release, Status } from './release'
+import type { Release, ReleaseStatus } from './release'
 
 export const systemLabels = ['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt']
 export const notFound = 'release: not found'
@@ -28,7 +28,7 @@ export const userLabels = (labels: Labels): Labels =>
  * Returns the records in a namespace, or in all for `''`, by ascending revision. Like Helm, it skips
  * a corrupt record. Unlike Helm, it warns about that.
  */
-export function* listRevisions(call: Call, namespace: string, name?: string): Task<Release[]> {
+export function* listRevisions(call: HelmCall, namespace: string, name?: string): Task<Release[]> {
   const labelSelector = name === undefined ? 'owner=helm' : `name=${name},owner=helm`
   const context = name === undefined ? 'list: failed to list' : 'query: failed to query with labels'
   const secrets = yield* inContext(context, call.client.list(SECRETS, namespace, { labelSelector }))
@@ -45,14 +45,14 @@ export function* listRevisions(call: Call, namespace: string, name?: string): Ta
 }
 
 /** Returns a release's revisions, oldest first. Empty if there is no such release. */
-export function* readHistory(call: Call, name: string): Task<Release[]> {
+export function* readHistory(call: HelmCall, name: string): Task<Release[]> {
   yield* call.serverVersion()
   if (releaseNameError(name)) throw new HelmError(`release name is invalid: ${name}`)
   return yield* listRevisions(call, call.namespace, name)
 }
 
 /** Returns the release that the first operand names, at `--revision` or else at its last one. */
-export function* readRelease(call: Call): Task<Release> {
+export function* readRelease(call: HelmCall): Task<Release> {
   const history = yield* readHistory(call, call.args[0] as string)
   const revision = call.flags.has('revision') ? call.flags.number('revision') : 0
   const release = history.findLast(({ version }) => revision <= 0 || version === revision)
@@ -62,7 +62,7 @@ export function* readRelease(call: Call): Task<Release> {
 
 /** Stores a new revision. First it trims `history` to `--history-max`, except the deployed one. */
 export function* createRevision(
-  call: Call,
+  call: HelmCall,
   release: Release,
   history: readonly Release[] = [],
 ): Task<void> {
@@ -80,7 +80,7 @@ export function* createRevision(
 }
 
 /** Stores a changed record. A failure is only logged, because the cluster has already changed. */
-export function* updateRevision(call: Call, release: Release): Task<void> {
+export function* updateRevision(call: HelmCall, release: Release): Task<void> {
   const body = secretOf(call, release, 'modifiedAt')
   const error = yield* failureOf(
     call.client.request({ method: 'PUT', path: secretPath(call, release), body }),
@@ -89,9 +89,9 @@ export function* updateRevision(call: Call, release: Release): Task<void> {
 }
 
 export function setStatus(
-  call: Call,
+  call: HelmCall,
   release: Release,
-  { status, description }: { status: Status; description?: string },
+  { status, description }: { status: ReleaseStatus; description?: string },
 ): Task<void> {
   release.info.status = status
   if (description) release.info.description = description
@@ -100,11 +100,11 @@ export function setStatus(
 
 export const isDeployed = ({ info }: Release): boolean => info.status === 'deployed'
 
-export function* supersede(call: Call, releases: readonly Release[]): Task<void> {
+export function* supersede(call: HelmCall, releases: readonly Release[]): Task<void> {
   for (const release of releases) yield* setStatus(call, release, { status: 'superseded' })
 }
 
-export function* deleteRevisions(call: Call, releases: readonly Release[]): Task<void> {
+export function* deleteRevisions(call: HelmCall, releases: readonly Release[]): Task<void> {
   for (const release of releases) {
     yield* call.client.request({ method: 'DELETE', path: secretPath(call, release) })
   }
@@ -112,10 +112,10 @@ export function* deleteRevisions(call: Call, releases: readonly Release[]): Task
 
 const secretName = ({ name, version }: Release) => `sh.helm.release.v1.${name}.v${version}`
 
-const secretPath = ({ namespace }: Call, release: Release) =>
+const secretPath = ({ namespace }: HelmCall, release: Release) =>
   resourcePath(SECRETS, { namespace, name: secretName(release) })
 
-function secretOf(call: Call, release: Release, timeLabel: 'createdAt' | 'modifiedAt') {
+function secretOf(call: HelmCall, release: Release, timeLabel: 'createdAt' | 'modifiedAt') {
   const labels = {
     ...release.labels,
     [timeLabel]: String(Math.floor(call.env.now() / seconds(1))),

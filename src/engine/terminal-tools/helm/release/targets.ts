@@ -4,12 +4,12 @@ import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/ob
 import type { Task } from '../../../sim/task'
 import { bodyOf } from '../../kubectl/failure'
 import { objectsInManifest } from '../../kubectl/manifest'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { forEachJoined } from '../errors'
 
 /** An object of a manifest, with its place in the API: cli-runtime's `resource.Info`. */
-export interface Target {
+export interface ReleaseObject {
   readonly resource: ResourceRef
   readonly kind: string
   /** Empty for a cluster-scoped object. */
@@ -19,8 +19,8 @@ export interface Target {
 }
 
 /** Parses a manifest. Throws if the API server doesn't serve one of its kinds. */
-export function* buildTargets(call: Call, manifest = ''): Task<Target[]> {
-  const targets: Target[] = []
+export function* buildTargets(call: HelmCall, manifest = ''): Task<ReleaseObject[]> {
+  const targets: ReleaseObject[] = []
   const errors: string[] = []
   for (const { object } of objectsInManifest(manifest, '')) {
     const { apiVersion = '', kind = '' } = object
@@ -41,7 +41,7 @@ export function* buildTargets(call: Call, manifest = ''): Task<Target[]> {
   return targets
 }
 
-export function pathOf(target: Target): string {
+export function pathOf(target: ReleaseObject): string {
   // Without a name, the path would be that of the whole collection.
   if (!target.name) throw new HelmError('resource name may not be empty')
   if (/[/%]/.test(target.name))
@@ -49,22 +49,22 @@ export function pathOf(target: Target): string {
   return resourcePath(target.resource, target)
 }
 
-const identityOf = ({ resource, namespace, name }: Target) =>
+const identityOf = ({ resource, namespace, name }: ReleaseObject) =>
   `${resource.group}/${resource.kind}/${namespace}/${name}`
 
 /** Returns the entry of `targets` for the same object as `target`, in any API version. */
-export const findTarget = (targets: readonly Target[], target: Target): Target | undefined =>
+export const findTarget = (targets: readonly ReleaseObject[], target: ReleaseObject): ReleaseObject | undefined =>
   targets.find((other) => other.name === target.name && identityOf(other) === identityOf(target))
 
 /** Returns the object in the cluster. Undefined if it doesn't exist. */
-export function* readLive(call: Call, target: Target): Task<KubeObject | undefined> {
+export function* readLive(call: HelmCall, target: ReleaseObject): Task<KubeObject | undefined> {
   const response = yield* call.client.send<KubeObject>({ method: 'GET', path: pathOf(target) })
   return response.status === 404 ? undefined : bodyOf(response)
 }
 
 export function deleteTargets(
-  call: Call,
-  targets: readonly Target[],
+  call: HelmCall,
+  targets: readonly ReleaseObject[],
   propagationPolicy = 'Background',
 ): Task<void> {
   return forEachJoined(targets, '; ', function* (target) {

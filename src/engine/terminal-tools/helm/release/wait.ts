@@ -8,10 +8,10 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { ServerFailure } from '../../kubectl/failure'
 import { watchObject } from '../../kubectl/watch-object'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
-import { completionProblem, type Problem, readinessProblem } from './readiness'
-import type { Target } from './targets'
+import { completionProblem, type UnreadyReason, readinessProblem } from './readiness'
+import type { ReleaseObject } from './targets'
 
 type Goal = 'ready' | 'complete' | 'deleted'
 
@@ -25,7 +25,7 @@ const retryDelay = seconds(1)
 const serviceDelay = seconds(1)
 
 /** Throws unless all targets reach the goal. The error has a line for each that didn't. */
-export function* waitUntil(call: Call, targets: readonly Target[], goal: Goal): Task<void> {
+export function* waitUntil(call: HelmCall, targets: readonly ReleaseObject[], goal: Goal): Task<void> {
   const start = call.env.now()
   const deadline = start + (call.flags.duration('timeout') || fallbackTimeout)
   const errors: string[] = []
@@ -47,12 +47,12 @@ export function* waitUntil(call: Call, targets: readonly Target[], goal: Goal): 
 
 /** Returns a target's last problem. Undefined if it reached the goal. */
 function* watchTarget(
-  call: Call,
-  target: Target,
+  call: HelmCall,
+  target: ReleaseObject,
   { goal, start, deadline }: { goal: Goal; start: Micros; deadline: Micros },
-): Task<Problem | undefined> {
+): Task<UnreadyReason | undefined> {
   const { apiVersion, kind } = target.object
-  let problem: Problem | undefined = { status: 'Unknown', message: '' }
+  let problem: UnreadyReason | undefined = { status: 'Unknown', message: '' }
   do {
     try {
       const timeout = Math.max(0, deadline - call.env.now())
@@ -84,7 +84,7 @@ function* watchTarget(
   return problem
 }
 
-function problemOf(call: Call, live: KubeObject | undefined, goal: Goal): Problem | undefined {
+function problemOf(call: HelmCall, live: KubeObject | undefined, goal: Goal): UnreadyReason | undefined {
   // An object without a deletion timestamp has been created again.
   if (goal === 'deleted')
     return live?.metadata.deletionTimestamp ? readinessProblem(live, call.env.now()) : undefined
@@ -95,7 +95,7 @@ function problemOf(call: Call, live: KubeObject | undefined, goal: Goal): Proble
 }
 
 /** kstatus's `podControllerStatusReader`, which doesn't apply to Deployments and DaemonSets. */
-function* podFailure(call: Call, owner: KubeObject): Task<Problem | undefined> {
+function* podFailure(call: HelmCall, owner: KubeObject): Task<UnreadyReason | undefined> {
   if (owner.kind !== 'StatefulSet' && owner.kind !== 'ReplicaSet') return undefined
   const labelSelector = selectorText((owner as StatefulSet).spec?.selector, '')
   const pods = yield* call.client.list(PODS, owner.metadata.namespace, { labelSelector })

@@ -1,7 +1,7 @@
 // The chart repository that is part of Kubarium, and so works offline.
 import type { Micros } from '../../../sim/time'
 import type { Bytes } from '../../../std/bytes'
-import { type ChartSource, database, flannel, shop, web } from '../bundled'
+import { type BundledChart, database, flannel, shop, web } from '../bundled'
 import { archiveOf } from '../chart/archive'
 import type { Chart } from '../chart/chart'
 import { chartFromFiles } from '../chart/load'
@@ -16,7 +16,7 @@ export const builtInHint = `Kubarium has charts that work offline: ${addBuiltIn}
 /** 2026-01-01. A fixed time gives the archives the same digests in every run. */
 const published: Micros = 1_767_225_600_000_000
 
-const load = (source: ChartSource): Chart =>
+const load = (source: BundledChart): Chart =>
   chartFromFiles(Object.entries(source).map(([name, data]) => ({ name, data })))
 
 function builtInCharts(): readonly Chart[] {

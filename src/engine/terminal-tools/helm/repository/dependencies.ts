@@ -4,7 +4,7 @@ import { formatMicroTime } from '../../../api/machinery/time'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { joinPath } from '../../../std/go-path'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { archiveOf } from '../chart/archive'
 import type { Chart, ChartFile, Dependency } from '../chart/chart'
 import { HelmError, withContext } from '../chart/error'
@@ -12,11 +12,11 @@ import { loadChart } from '../chart/load'
 import { toYaml } from '../templates/values'
 import { namesIn, writeFile } from './files'
 import { ociError, schemeOf } from './getter'
-import { archiveName, digestOf, type IndexEntry, versionMatcher } from './index-file'
+import { archiveName, digestOf, type ChartVersion, versionMatcher } from './index-file'
 import { downloadEntry } from './locate'
 import { lockDigest } from './lock'
 import {
-  type Repository,
+  type HelmRepository,
   readCachedIndex,
   readRepositories,
   unmanagedPrefix,
@@ -28,11 +28,11 @@ import {
 /** A dependency with the chart that satisfies it. */
 interface Resolved extends Dependency {
   readonly version: string
-  readonly source: Chart | IndexEntry
+  readonly source: Chart | ChartVersion
 }
 
 /** Downloads the newest versions that `Chart.yaml` allows, and writes `Chart.lock`. */
-export function* updateDependencies(call: Call, path: string): Task<void> {
+export function* updateDependencies(call: HelmCall, path: string): Task<void> {
   const chart = loadDirectory(call, path)
   const declared = expandAliases(call, chart)
   if (declared.length === 0) return
@@ -47,7 +47,7 @@ export function* updateDependencies(call: Call, path: string): Task<void> {
 }
 
 /** Downloads the versions in `Chart.lock`. Without that file, it is `updateDependencies`. */
-export function* buildDependencies(call: Call, path: string): Task<void> {
+export function* buildDependencies(call: HelmCall, path: string): Task<void> {
   const chart = loadDirectory(call, path)
   if (!chart.lock) return yield* updateDependencies(call, path)
   const { digest, dependencies = [] } = chart.lock
@@ -70,7 +70,7 @@ export function* buildDependencies(call: Call, path: string): Task<void> {
 const lockStem = ({ metadata }: Chart) => (metadata.apiVersion === 'v1' ? 'requirements' : 'Chart')
 const isLocal = (repository: string) => repository === '' || schemeOf(repository) === 'file'
 
-function loadDirectory({ env: { files } }: Call, path: string): Chart {
+function loadDirectory({ env: { files } }: HelmCall, path: string): Chart {
   if (!files.exists(path)) {
     throw new HelmError(`could not find ${path}: stat ${path}: no such file or directory`)
   }
@@ -79,7 +79,7 @@ function loadDirectory({ env: { files } }: Call, path: string): Chart {
 }
 
 /** Returns a chart's dependencies, with the repository's URL for `@NAME` and `alias:NAME`. */
-function expandAliases(call: Call, { metadata }: Chart): readonly Dependency[] {
+function expandAliases(call: HelmCall, { metadata }: Chart): readonly Dependency[] {
   return (metadata.dependencies ?? []).map((dependency) => {
     const { name, repository } = dependency
     if (schemeOf(repository) === 'oci') throw ociError(`${repository}/${name}`)
@@ -94,19 +94,19 @@ function expandAliases(call: Call, { metadata }: Chart): readonly Dependency[] {
   })
 }
 
-function repositoryAt(call: Call, url: string): Repository {
+function repositoryAt(call: HelmCall, url: string): HelmRepository {
   const trim = (text: string) => text.replace(/\/$/, '')
   const added = readRepositories(call).find((other) => trim(other.url) === trim(url))
   return added ?? { name: unmanagedPrefix + digestOf(bytesOf(url)), url }
 }
 
-function unmanagedUrls(call: Call, dependencies: readonly Dependency[]): readonly string[] {
+function unmanagedUrls(call: HelmCall, dependencies: readonly Dependency[]): readonly string[] {
   return [...new Set(dependencies.map(({ repository }) => repository))].filter(
     (url) => !isLocal(url) && repositoryAt(call, url).name.startsWith(unmanagedPrefix),
   )
 }
 
-function* refresh(call: Call, urls: readonly string[]): Task<void> {
+function* refresh(call: HelmCall, urls: readonly string[]): Task<void> {
   if (call.flags.has('skip-refresh') && call.flags.is('skip-refresh')) return
   const unmanaged = urls.map((url) => repositoryAt(call, url))
   if (urls.length > 0) yield* call.print('Getting updates for unmanaged Helm repositories...\n')
@@ -118,7 +118,7 @@ function* refresh(call: Call, urls: readonly string[]): Task<void> {
   yield* call.print(updateComplete)
 }
 
-function resolveAll(call: Call, path: string, dependencies: readonly Dependency[]): Resolved[] {
+function resolveAll(call: HelmCall, path: string, dependencies: readonly Dependency[]): Resolved[] {
   const resolved = dependencies.map((dependency) => resolve(call, path, dependency))
   if (resolved.every((one) => one !== undefined)) return resolved
   const missing = dependencies
@@ -130,7 +130,7 @@ function resolveAll(call: Call, path: string, dependencies: readonly Dependency[
 }
 
 /** Undefined if no version of the chart satisfies the dependency. */
-function resolve(call: Call, path: string, dependency: Dependency): Resolved | undefined {
+function resolve(call: HelmCall, path: string, dependency: Dependency): Resolved | undefined {
   const { name, repository, version = '' } = dependency
   const matches = withContext(`dependency "${name}" has an invalid version/constraint format`, () =>
     versionMatcher(version),
@@ -151,7 +151,7 @@ function resolve(call: Call, path: string, dependency: Dependency): Resolved | u
 }
 
 /** Replaces the archives in `charts/`. A failed download leaves the directory unchanged. */
-function* saveAll(call: Call, path: string, dependencies: readonly Resolved[]): Task<void> {
+function* saveAll(call: HelmCall, path: string, dependencies: readonly Resolved[]): Task<void> {
   const { files } = call.env
   const archives: ChartFile[] = []
   yield* call.print(`Saving ${dependencies.length} charts\n`)

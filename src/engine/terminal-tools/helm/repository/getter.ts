@@ -6,7 +6,7 @@ import { refusedGap } from '../../../std/gap'
 import { joinPath } from '../../../std/go-path'
 import { reasonPhrases } from '../../../userland/net/statuses'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { addBuiltIn, builtInFile, builtInHint } from './built-in'
 
@@ -40,7 +40,7 @@ export function checkScheme(url: string): string {
   throw new HelmError(`could not find protocol handler for: ${scheme}`)
 }
 
-export function* fetchFile({ env }: Call, url: string): Task<Bytes> {
+export function* fetchFile({ env }: HelmCall, url: string): Task<Bytes> {
   if (checkScheme(url) === 'builtin') {
     const file = builtInFile(url)
     if (file === undefined) throw new HelmError(`${url} doesn't exist\n${builtInHint}`)

@@ -8,29 +8,29 @@ import { parseJsonIndex, restoreIndex } from '../../../std/chart-index'
 import { refusedGap } from '../../../std/gap'
 import { groupBy } from '../../../std/group-by'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
-import type { Metadata } from '../chart/chart'
+import type { ChartMetadata } from '../chart/chart'
 import { loadValues } from '../chart/decode'
 import { HelmError } from '../chart/error'
 import { chartFromArchive } from '../chart/load'
 import { compareVersions, parseConstraint, parseVersion } from '../templates/semver'
 
 /** One version of a chart. */
-export interface IndexEntry
-  extends Pick<Metadata, 'name' | 'version' | 'appVersion' | 'description' | 'keywords'> {
+export interface ChartVersion
+  extends Pick<ChartMetadata, 'name' | 'version' | 'appVersion' | 'description' | 'keywords'> {
   readonly urls: readonly string[]
   readonly digest?: string
   readonly created?: string
 }
 
 /** The versions of all charts, newest first. */
-export type Index = readonly IndexEntry[]
+export type Index = readonly ChartVersion[]
 
 /** More YAML would block the engine for seconds. A large download arrives as shortened JSON. */
 const yamlBytesMax = 2 * 2 ** 20
 
 export const digestOf = (bytes: Bytes): string => bytesToHex(sha256Of(bytes)).toLowerCase()
 
-export const archiveName = ({ name, version }: Pick<Metadata, 'name' | 'version'>): string =>
+export const archiveName = ({ name, version }: Pick<ChartMetadata, 'name' | 'version'>): string =>
   `${name}-${version}.tgz`
 
 /** Parses an index in YAML or JSON, and skips its invalid entries. */
@@ -51,7 +51,7 @@ export function parseIndex(bytes: Bytes): Index {
   return newestFirst(restoreIndex(document).flatMap(decodeEntry))
 }
 
-function decodeEntry(fields: unknown): IndexEntry[] {
+function decodeEntry(fields: unknown): ChartVersion[] {
   if (!isPlainObject(fields) || !fields.name) return []
   const entry: { [field: string]: unknown } = { urls: [], ...fields }
   const toText = (value: unknown) => (typeof value === 'object' ? '' : String(value))
@@ -61,10 +61,10 @@ function decodeEntry(fields: unknown): IndexEntry[] {
   for (const name of ['keywords', 'urls']) {
     if (name in entry) entry[name] = [entry[name] ?? []].flat().map(toText)
   }
-  return entry.version ? [entry as unknown as IndexEntry] : []
+  return entry.version ? [entry as unknown as ChartVersion] : []
 }
 
-function newestFirst(entries: readonly IndexEntry[]): Index {
+function newestFirst(entries: readonly ChartVersion[]): Index {
   return entries
     .flatMap((entry) => {
       const version = parseVersion(entry.version)
@@ -85,7 +85,7 @@ export function versionMatcher(constraint: string): (chart: { version: string })
 }
 
 /** Returns the newest version that satisfies a constraint, which may be empty. `IndexFile.Get`. */
-export function findEntry(index: Index, name: string, constraint: string): IndexEntry {
+export function findEntry(index: Index, name: string, constraint: string): ChartVersion {
   const versions = index.filter((entry) => entry.name === name)
   if (versions.length === 0) throw new HelmError('no chart name found')
   const entry =
@@ -95,14 +95,14 @@ export function findEntry(index: Index, name: string, constraint: string): Index
   return entry
 }
 
-export const indexEntry = (archive: Bytes, url: string, now: Micros): IndexEntry => ({
+export const indexEntry = (archive: Bytes, url: string, now: Micros): ChartVersion => ({
   ...chartFromArchive(archive).metadata,
   urls: [url],
   digest: digestOf(archive),
   created: formatMicroTime(now),
 })
 
-export const indexDocument = (entries: readonly IndexEntry[], now: Micros): object => ({
+export const indexDocument = (entries: readonly ChartVersion[], now: Micros): object => ({
   apiVersion: 'v1',
   entries: Object.fromEntries(groupBy(newestFirst(entries), ({ name }) => name)),
   generated: formatMicroTime(now),

@@ -3,7 +3,7 @@ import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import type { Flag } from '../../../std/pflag/flags'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
-import type { Call } from '../call'
+import type { HelmCall } from '../call'
 import type { Chart, ChartFile } from '../chart/chart'
 import { HelmError, withContext } from '../chart/error'
 import { chartFromArchive, loadChart } from '../chart/load'
@@ -12,7 +12,7 @@ import { boolFlag, stringFlag } from '../flags'
 import { builtInHint } from './built-in'
 import { readFile, writeFile } from './files'
 import { fetchFile, getterFlags, resolveUrl, schemeOf } from './getter'
-import { digestOf, findEntry, type IndexEntry } from './index-file'
+import { digestOf, findEntry, type ChartVersion } from './index-file'
 import { downloadIndex, readCachedIndex, readRepositories, unreachable } from './repositories'
 
 export const versionFlags: readonly Flag[] = [
@@ -28,11 +28,11 @@ export const chartPathFlags: readonly Flag[] = [
 ]
 
 /** Returns the constraint of `versionFlags`. Empty if there is none. */
-export const versionConstraint = ({ flags }: Call): string =>
+export const versionConstraint = ({ flags }: HelmCall): string =>
   flags.text('version').trim() || (flags.is('devel') ? '>0.0.0-0' : '')
 
 /** Loads a directory, an archive, a URL, `REPOSITORY/NAME`, or a name in `--repo`. */
-export function* locateChart(call: Call, reference: string): Task<Chart> {
+export function* locateChart(call: HelmCall, reference: string): Task<Chart> {
   const { files } = call.env
   if (!call.flags.text('repo')) {
     if (files.exists(reference)) return loadChart(files, reference)
@@ -42,7 +42,7 @@ export function* locateChart(call: Call, reference: string): Task<Chart> {
 }
 
 /** Returns the archive of a chart that is not local. */
-export function* downloadChart(call: Call, reference: string): Task<ChartFile> {
+export function* downloadChart(call: HelmCall, reference: string): Task<ChartFile> {
   const version = versionConstraint(call)
   const url = call.flags.text('repo')
   if (url) {
@@ -75,7 +75,7 @@ export function* downloadChart(call: Call, reference: string): Task<ChartFile> {
 }
 
 /** Returns the archive of an index entry, from Helm's content cache if it is there. */
-export function* downloadEntry(call: Call, repository: string, entry: IndexEntry): Task<ChartFile> {
+export function* downloadEntry(call: HelmCall, repository: string, entry: ChartVersion): Task<ChartFile> {
   if (!entry.urls[0]) throw new HelmError(`chart "${entry.name}" has no downloadable URLs`)
   const { files } = call.env
   const url = resolveUrl(repository, entry.urls[0])

@@ -5,7 +5,7 @@ import { ExecError, executeTemplate, isLimitError } from '../../../std/go-templa
 import { builtinFunctions } from '../../../std/go-template/functions'
 import {
   checkLength,
-  LimitError,
+  TemplateLimitError,
   spend,
   spendOnCharacters,
   withLimits,
@@ -13,7 +13,7 @@ import {
 import { parseTemplate } from '../../../std/go-template/parse'
 import { type Functions, func } from '../../../std/go-template/signature'
 import { fail, isBlank, type Template, TemplateError } from '../../../std/go-template/syntax'
-import { fromUnstructured, isDict, type Value } from '../../../std/go-template/values'
+import { fromUnstructured, isDict, type GoValue } from '../../../std/go-template/values'
 import { compareText, goQuote } from '../../../std/go-text'
 import { baseName } from '../../../userland/shell/programs/files/paths'
 import { formatFunctions } from './formats'
@@ -113,10 +113,10 @@ class Engine {
     }
   }
 
-  #execute(template: Template, data: Value): string {
+  #execute(template: Template, data: GoValue): string {
     if (++this.#includeDepth > includeDepthMax) {
       const reason = `unable to execute template (Kubarium allows ${includeDepthMax} nested calls)`
-      throw new LimitError(
+      throw new TemplateLimitError(
         `rendering template has a nested reference name: ${template.name}: ${reason}`,
       )
     }
@@ -130,13 +130,13 @@ class Engine {
     return text
   }
 
-  #include(name: string, data: Value): string {
+  #include(name: string, data: GoValue): string {
     const template = this.#templates.get(name)
     if (template) return this.#execute(template, data)
     return fail(`template: no template ${goQuote(name)} associated with template "${rootName}"`)
   }
 
-  #tpl(text: string, data: Value): string {
+  #tpl(text: string, data: GoValue): string {
     const outer = this.#templates
     let parsed = this.#parseCache.get(text)
     try {

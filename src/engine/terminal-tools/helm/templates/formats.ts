@@ -3,7 +3,7 @@ import { parse, TomlDate, TomlError } from 'smol-toml'
 import { spend, spendOnText } from '../../../std/go-template/limits'
 import { type Functions, func } from '../../../std/go-template/signature'
 import { fail } from '../../../std/go-template/syntax'
-import { type Dict, isDict, isTrue, type Value } from '../../../std/go-template/values'
+import { type Dict, isDict, isTrue, type GoValue } from '../../../std/go-template/values'
 import { compareText, goFloat } from '../../../std/go-text'
 import { DEPTH_MAX } from '../../../std/json'
 import { compareKeys } from '../../kubectl/printers/yaml-keys'
@@ -24,9 +24,9 @@ import {
 const tokenSteps = 60
 
 /** Helm's decoders don't fail. They return the error's message in their result. */
-const mapOrError = (result: Decoded<Value>): Value =>
+const mapOrError = (result: Decoded<GoValue>): GoValue =>
   result.ok ? result.value : { Error: result.error }
-const listOrError = (result: Decoded<Value>): Value => (result.ok ? result.value : [result.error])
+const listOrError = (result: Decoded<GoValue>): GoValue => (result.ok ? result.value : [result.error])
 
 export const formatFunctions: Functions = {
   ...withMustVariants({
@@ -54,10 +54,10 @@ function spendOnTokens(text: string): string {
   return text
 }
 
-const hasItems = (data: Value): boolean => typeof data === 'object' && isTrue(data)
+const hasItems = (data: GoValue): boolean => typeof data === 'object' && isTrue(data)
 
 /** Formats data like yaml.v3, which indents lists and doesn't fold long lines. */
-function prettyYaml(data: Value, margin: string): string {
+function prettyYaml(data: GoValue, margin: string): string {
   const position = { column: Number.NEGATIVE_INFINITY, indent: margin.length || 2 }
   if (typeof data === 'string') return scalarText(data, position)
   if (!hasItems(data)) return typeof data === 'number' ? goFloat(data) : toJson(data)
@@ -73,9 +73,9 @@ function prettyYaml(data: Value, margin: string): string {
   return lines.join(`\n${margin}`)
 }
 
-function fromToml(text: string): Value {
+function fromToml(text: string): GoValue {
   // The parser's dates are objects, which become strings here.
-  const convert = (data: Value): Value =>
+  const convert = (data: GoValue): GoValue =>
     data instanceof TomlDate ? data.toISOString() : mapItems(data, convert)
   try {
     return convert(parse(text, { integersAsBigInt: true, maxDepth: DEPTH_MAX }))
@@ -86,15 +86,15 @@ function fromToml(text: string): Value {
 }
 
 /** Formats data like the encoder of BurntSushi/toml. */
-function toToml(data: Value): string {
+function toToml(data: GoValue): string {
   return isDict(data) ? tomlTable(data, []).replace(/^\n/, '') : tomlValue(data)
 }
 
-const isTable = (data: Value): boolean =>
+const isTable = (data: GoValue): boolean =>
   Array.isArray(data) ? data.length > 0 && data.every(isDict) : isDict(data)
 
 /** The entries of a table with their keys quoted: first the values, then the tables. */
-const tomlEntries = (table: Dict): (readonly [string, Value])[] =>
+const tomlEntries = (table: Dict): (readonly [string, GoValue])[] =>
   Object.entries(table)
     .filter(([, item]) => item !== null)
     .sort(([a, x], [b, y]) => Number(isTable(x)) - Number(isTable(y)) || compareText(a, b))
@@ -114,7 +114,7 @@ function tomlTable(table: Dict, path: readonly string[]): string {
   return parts.join('')
 }
 
-function tomlValue(data: Value): string {
+function tomlValue(data: GoValue): string {
   if (typeof data === 'number') return goFloat(data).replace(/^-?\d+$/, '$&.0')
   if (Array.isArray(data)) return `[${data.map(tomlValue).join(', ')}]`
   if (!isDict(data)) return toRawJson(data)

@@ -2,7 +2,7 @@
 import { type Bytes, toByteArray } from '../../../std/bytes'
 import { spendOnCharacters } from '../../../std/go-template/limits'
 import { type Functions, func } from '../../../std/go-template/signature'
-import { type Value, withType } from '../../../std/go-template/values'
+import { type GoValue, withType } from '../../../std/go-template/values'
 import { quoteMeta } from '../../../std/regex/glob'
 import { baseName } from '../../../userland/shell/programs/files/paths'
 import { buildInfo } from '../build-info'
@@ -11,14 +11,14 @@ import { split, toText } from './sprig/strings'
 import { joinWords } from './sprig/words'
 import { stringList, toYaml } from './values'
 
-export function filesObject(entries: Iterable<readonly [name: string, data: Bytes]>): Value {
+export function filesObject(entries: Iterable<readonly [name: string, data: Bytes]>): GoValue {
   return withFileMethods(new Map([...entries].map(([name, data]) => [name, toByteArray(data)])))
 }
 
-function withFileMethods(files: ReadonlyMap<string, Uint8Array>): Value {
+function withFileMethods(files: ReadonlyMap<string, Uint8Array>): GoValue {
   const zero = new Uint8Array()
   const read = (name: string) => toText(files.get(name) ?? zero)
-  const asYaml = (encode: (data: Uint8Array) => Value) =>
+  const asYaml = (encode: (data: Uint8Array) => GoValue) =>
     toYaml(Object.fromEntries([...files].map(([name, data]) => [baseName(name), encode(data)])))
   const methods: Functions = {
     Get: func('string', read),
@@ -66,7 +66,7 @@ interface Capabilities {
   readonly apiVersions: readonly string[]
 }
 
-export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): Value {
+export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): GoValue {
   const { version, major, minor } = kubeVersion
   const methods = {
     GitVersion: func('', () => version),

@@ -3,7 +3,7 @@ import { compareVersions, type SemanticVersion } from '../../../std/semver'
 
 export { compareVersions }
 
-export interface Version extends SemanticVersion {
+export interface TemplateVersion extends SemanticVersion {
   /** The build metadata, which follows `+`. */
   readonly metadata: string
 }
@@ -19,7 +19,7 @@ const termPattern = new RegExp(
 )
 
 /** Parses a version, which may have a `v` and may omit numbers. Undefined if it is invalid. */
-export function parseVersion(text: string): Version | undefined {
+export function parseVersion(text: string): TemplateVersion | undefined {
   const match = text.length <= versionLengthMax && versionPattern.exec(text)
   if (!match) return undefined
   const prerelease = match[4]?.split('.') ?? []
@@ -28,7 +28,7 @@ export function parseVersion(text: string): Version | undefined {
   return { numbers, prerelease, metadata: match[5] ?? '' }
 }
 
-export function formatVersion({ numbers, prerelease, metadata }: Version): string {
+export function formatVersion({ numbers, prerelease, metadata }: TemplateVersion): string {
   const suffix = prerelease.length > 0 ? `-${prerelease.join('.')}` : ''
   return `${numbers.join('.')}${suffix}${metadata && `+${metadata}`}`
 }
@@ -42,7 +42,7 @@ interface Term {
 }
 
 /** Parses a constraint such as `>=1.2, <2 || ^3`. Undefined if it is invalid. */
-export function parseConstraint(text: string): ((version: Version) => boolean) | undefined {
+export function parseConstraint(text: string): ((version: TemplateVersion) => boolean) | undefined {
   if (text.length > constraintLengthMax) return undefined
   const alternatives: Term[][] = []
   for (const alternative of text.split('||')) {
@@ -72,7 +72,7 @@ function parseTerm(text: string): Term | undefined {
   return { operator: operator.replace(/^=([<>])/, '$1='), bound, given: parts.length }
 }
 
-function satisfies(version: Version, { operator, bound, given }: Term): boolean {
+function satisfies(version: TemplateVersion, { operator, bound, given }: Term): boolean {
   const order = compareVersions(version, bound)
   const sharesNumbers = (count: number) =>
     bound.numbers.slice(0, count).every((number, index) => number === version.numbers[index])

@@ -13,7 +13,7 @@ import {
   keysOf,
   kindOf,
   namedTypeOf,
-  type Value,
+  type GoValue,
   withType,
 } from '../../../std/go-template/values'
 import { escapeHtml } from '../../../std/go-text'
@@ -50,7 +50,7 @@ export function unmarshalJson<T>(text: string, empty: T): Decoded<T> {
   return parsed.ok ? checkKind(parsed.value, empty) : parsed
 }
 
-function checkKind<T>(value: Value, empty: T): Decoded<T> {
+function checkKind<T>(value: GoValue, empty: T): Decoded<T> {
   if (value === null || empty === null || kindOf(value) === kindOf(empty)) {
     return { ok: true, value: (value as T) ?? empty }
   }
@@ -62,7 +62,7 @@ function checkKind<T>(value: Value, empty: T): Decoded<T> {
 }
 
 /** Copies a map, a struct or a list, and converts its items. Returns a scalar as it is. */
-export function mapItems(value: Value, convert: (item: Value) => Value): Value {
+export function mapItems(value: GoValue, convert: (item: GoValue) => GoValue): GoValue {
   spend(valueSteps)
   if (typeof value !== 'object' || value === null || value instanceof Int) return value
   return nested(() => {
@@ -88,7 +88,7 @@ export function valuesObject(values: Dict): Dict {
   return withType(values, { name: valuesType, methods })
 }
 
-export function deepCopy(value: Value): Value {
+export function deepCopy(value: GoValue): GoValue {
   // Templates can't change values of the other named types, so those can be shared.
   const isShared = namedTypeOf(value) ? goType(value) !== valuesType : value instanceof Uint8Array
   if (isShared) return value
@@ -98,7 +98,7 @@ export function deepCopy(value: Value): Value {
 }
 
 /** Converts a value to JSON data, with integers as `bigint`. Structs stay marked as such. */
-export function marshal(value: Value, depth = 0): Value {
+export function marshal(value: GoValue, depth = 0): GoValue {
   const type = namedTypeOf(value)
   if (type?.marshal) return marshal(type.marshal(), depth)
   if (value instanceof Uint8Array) return marshal(encodeBase64(fromByteArray(value)))
@@ -113,14 +113,14 @@ export function marshal(value: Value, depth = 0): Value {
 }
 
 /** Formats a value as a YAML document that ends with a line break. */
-export const toYaml = (value: Value): string => yamlText(marshal(value))
+export const toYaml = (value: GoValue): string => yamlText(marshal(value))
 
 /** Formats a value as JSON with sorted keys. Without `indent`, it takes one line. */
-export const toJson = (value: Value, indent = ''): string => escapeHtml(toRawJson(value, indent))
+export const toJson = (value: GoValue, indent = ''): string => escapeHtml(toRawJson(value, indent))
 
 /** Like `toJson`, but doesn't escape `<`, `>` and `&`. */
-export function toRawJson(value: Value, indent = ''): string {
-  const format = (data: Value, margin: string): string => {
+export function toRawJson(value: GoValue, indent = ''): string {
+  const format = (data: GoValue, margin: string): string => {
     if (typeof data === 'bigint') return String(data)
     if (typeof data !== 'object' || data === null) return JSON.stringify(data ?? null)
     const inner = margin + indent
@@ -139,4 +139,4 @@ export const stringList = (items: readonly string[]): readonly string[] =>
   withType(items, { name: '[]string', zero: '' })
 
 /** A nil slice, which is empty but becomes `null` in YAML and JSON. */
-export const nilSlice: readonly Value[] = withType([], { name: goType([]), marshal: () => null })
+export const nilSlice: readonly GoValue[] = withType([], { name: goType([]), marshal: () => null })

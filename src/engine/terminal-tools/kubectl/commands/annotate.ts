@@ -6,7 +6,7 @@ import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { fetchAllObjects, sendChange } from '../writing/change'
 import { listPairs, validateMetadataChange } from '../writing/metadata-change'
-import { applyPairChanges, type Changes, parsePairArgs, splitPairs } from '../writing/pairs'
+import { applyPairChanges, type PairChanges, parsePairArgs, splitPairs } from '../writing/pairs'
 import { createObjectWriter } from '../writing/writing'
 
 export const annotate: Command = {
@@ -53,7 +53,7 @@ const changeCauseAnnotation = 'kubernetes.io/change-cause'
  * Returns the object with the annotation changes applied. Replacing a value requires `--overwrite`,
  * except for the change-cause annotation.
  */
-function updateAnnotations({ flags }: Call, object: KubeObject, changes: Changes): KubeObject {
+function updateAnnotations({ flags }: Call, object: KubeObject, changes: PairChanges): KubeObject {
   const { annotations = {} } = object.metadata
   const overwritten = [...changes.set].filter(
     ([key, value]) =>

@@ -1,7 +1,7 @@
 // `kubectl api-resources`. Mirrors `APIResourceOptions.RunAPIResources` in k8s.io/kubectl.
 import { staleDiscoveryMessage } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
-import { type ApiResource, fullName, groupVersionOf } from '../../../client/discovery'
+import { type ResourceVersionInfo, fullName, groupVersionOf } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import { compareText } from '../../../std/go-text'
 import type { Flags } from '../../../std/pflag/flags'
@@ -32,7 +32,7 @@ export const apiResources: Command = {
   },
 }
 
-function* printResources(call: Call, found: readonly ApiResource[]): Task<void> {
+function* printResources(call: Call, found: readonly ResourceVersionInfo[]): Task<void> {
   const { flags } = call
   const output = flags.text('output')
   if (output === 'name') {
@@ -52,7 +52,7 @@ function* printResources(call: Call, found: readonly ApiResource[]): Task<void> 
   yield* call.print(new TabWriter().text(lines))
 }
 
-const matchesFlags = (flags: Flags) => (resource: ApiResource) => {
+const matchesFlags = (flags: Flags) => (resource: ResourceVersionInfo) => {
   const { group, namespaced, isPreferred, verbs, categories } = resource
   return (
     isPreferred &&
@@ -63,7 +63,7 @@ const matchesFlags = (flags: Flags) => (resource: ApiResource) => {
   )
 }
 
-function sortResources(found: readonly ApiResource[], order: string): readonly ApiResource[] {
+function sortResources(found: readonly ResourceVersionInfo[], order: string): readonly ResourceVersionInfo[] {
   if (order === 'name') return found.toSorted((a, b) => compareText(a.resource, b.resource))
   if (order === 'kind') return found.toSorted((a, b) => compareText(a.kind, b.kind))
   return found.toSorted(
@@ -71,7 +71,7 @@ function sortResources(found: readonly ApiResource[], order: string): readonly A
   )
 }
 
-function cellsOf(resource: ApiResource, isWide: boolean): string[] {
+function cellsOf(resource: ResourceVersionInfo, isWide: boolean): string[] {
   const { shortNames, namespaced, kind, verbs, categories } = resource
   return [
     resource.resource,
@@ -83,7 +83,7 @@ function cellsOf(resource: ApiResource, isWide: boolean): string[] {
   ]
 }
 
-function resourceList(found: readonly ApiResource[]): KubeObject {
+function resourceList(found: readonly ResourceVersionInfo[]): KubeObject {
   const resources = found.map(
     ({ resource, singular, namespaced, group, version, kind, ...more }) => ({
       name: resource,

@@ -6,7 +6,7 @@ import { CliFailure } from '../../cobra/failure'
 import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import {
-  type Alias,
+  type KubectlAlias,
   type CommandDefaults,
   type Preferences,
   preferencesPath,
@@ -151,7 +151,7 @@ function withEntry({ flags }: Call, existing: Preferences): Preferences {
     throw new CliFailure(`alias "${name}" already exists, use --overwrite to replace`)
   }
   const [prependArgs, appendArgs] = [flags.list('prependarg'), flags.list('appendarg')]
-  const alias: Alias = {
+  const alias: KubectlAlias = {
     name,
     ...entry,
     ...(prependArgs.length > 0 ? { prependArgs } : {}),

@@ -11,7 +11,7 @@ import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type FetchedObject, fetchAllObjects, isLocal, sendChange } from '../writing/change'
 import { listPairs, validateMetadataChange } from '../writing/metadata-change'
-import { applyPairChanges, type Changes, splitPairs } from '../writing/pairs'
+import { applyPairChanges, type PairChanges, splitPairs } from '../writing/pairs'
 import { createObjectWriter } from '../writing/writing'
 
 export const label: Command = {
@@ -46,7 +46,7 @@ export const label: Command = {
   },
 }
 
-function parseLabelChanges(labelArgs: readonly string[]): Changes {
+function parseLabelChanges(labelArgs: readonly string[]): PairChanges {
   const set = new Map<string, string>()
   const removed: string[] = []
   for (const arg of labelArgs) {
@@ -71,7 +71,7 @@ function parseLabelChanges(labelArgs: readonly string[]): Changes {
 function* printMissingLabels(
   call: Call,
   { object }: FetchedObject,
-  { removed }: Changes,
+  { removed }: PairChanges,
 ): Task<void> {
   for (const key of removed) {
     if (object.metadata.labels?.[key] !== undefined) continue
@@ -86,7 +86,7 @@ function* printMissingLabels(
 function updateLabels(
   { flags }: Call,
   object: KubeObject,
-  changes: Changes,
+  changes: PairChanges,
 ): { readonly object: KubeObject; readonly operation: string } {
   const { labels = {} } = object.metadata
   const overwritten = [...changes.set].filter(

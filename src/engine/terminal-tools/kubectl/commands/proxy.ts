@@ -13,7 +13,7 @@ import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import { type HttpRequest, type HttpResponse, relayedTrace } from '../../../userland/net/network'
 import { CliFailure } from '../../cobra/failure'
 import type { Command } from '../call'
-import type { Server } from '../environment'
+import type { ServerHandle } from '../environment'
 import { interfaceOf } from '../interface/interface'
 import { listenAddresses, randomPort } from './port-forward'
 
@@ -70,7 +70,7 @@ function matcherOf(flags: Flags, name: string): (text: string) => boolean {
  * becomes a 502 response.
  */
 function forwardRequest(
-  server: Server,
+  server: ServerHandle,
   request: HttpRequest,
   recorder: GapRecorder,
 ): Future<HttpResponse> | HttpResponse {

@@ -2,7 +2,7 @@
 // commands.
 
 /** The kind of positional argument that is completed after a command's name. */
-export type Operand =
+export type OperandKind =
   /**
    * Completes a resource type (restricted to `only`, if set), then the names of that type's
    * objects.
@@ -12,17 +12,17 @@ export type Operand =
   | { readonly type: 'names'; readonly resource: string }
   | { readonly type: 'config'; readonly section: 'clusters' | 'contexts' | 'users' }
 
-const kinds: Operand = { type: 'kinds' }
-const pods: Operand = { type: 'names', resource: 'pods' }
-const nodes: Operand = { type: 'names', resource: 'nodes' }
-const contexts: Operand = { type: 'config', section: 'contexts' }
-const rolloutKinds: Operand = { type: 'kinds', only: ['deployment', 'daemonset', 'statefulset'] }
-const scalableKinds: Operand = {
+const kinds: OperandKind = { type: 'kinds' }
+const pods: OperandKind = { type: 'names', resource: 'pods' }
+const nodes: OperandKind = { type: 'names', resource: 'nodes' }
+const contexts: OperandKind = { type: 'config', section: 'contexts' }
+const rolloutKinds: OperandKind = { type: 'kinds', only: ['deployment', 'daemonset', 'statefulset'] }
+const scalableKinds: OperandKind = {
   type: 'kinds',
   only: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],
 }
 
-export const operandByCommand: { readonly [path: string]: Operand } = {
+export const operandByCommand: { readonly [path: string]: OperandKind } = {
   'kubectl annotate': kinds,
   'kubectl attach': pods,
   'kubectl autoscale': scalableKinds,

@@ -7,7 +7,7 @@ import type { Flag } from '../../../std/pflag/flags'
 import type { Call } from '../call'
 import { globalFlags } from '../interface/interface'
 import { readConfig } from '../kubeconfig'
-import { type Operand, operandByCommand } from './operands'
+import { type OperandKind, operandByCommand } from './operands'
 
 export interface Suggestion {
   readonly value: string
@@ -44,7 +44,7 @@ function flagNames({ command }: Call): Suggestions {
   ])
 }
 
-function* operandValues(call: Call, operand: Operand, prefix: string): Task<Suggestions> {
+function* operandValues(call: Call, operand: OperandKind, prefix: string): Task<Suggestions> {
   const { args } = call
   if (operand.type === 'config') return args.length > 0 ? [] : configNames(call, operand.section)
   if (operand.type === 'names') {

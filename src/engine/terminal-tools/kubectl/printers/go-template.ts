@@ -7,7 +7,7 @@ import { withLimits } from '../../../std/go-template/limits'
 import { parseTemplate } from '../../../std/go-template/parse'
 import { type Functions, func } from '../../../std/go-template/signature'
 import { fail, type Template } from '../../../std/go-template/syntax'
-import { fromUnstructured, integerOf, type Value } from '../../../std/go-template/values'
+import { fromUnstructured, integerOf, type GoValue } from '../../../std/go-template/values'
 import { fieldOf } from '../../../std/plain-object'
 
 const functions: Functions = {
@@ -20,7 +20,7 @@ const functions: Functions = {
   }),
 }
 
-function childOf(parent: Value, key: Value): Value {
+function childOf(parent: GoValue, key: GoValue): GoValue {
   if (typeof key === 'string') return fieldOf(parent, key)
   return Array.isArray(parent) ? parent[Number(integerOf(key))] : undefined
 }

@@ -1,14 +1,14 @@
 // Prints JSONPath results, like cli-runtime's `JSONPathPrinter`.
-import type { Values } from '../../../api/json-path/evaluate'
+import type { PathValues } from '../../../api/json-path/evaluate'
 import { JsonPathError } from '../../../api/json-path/syntax'
 import { compactJson, jsonText } from './json'
 
 /** Formats JSONPath results for `-o jsonpath=…`. */
-export const pathText = (found: readonly Values[]) =>
+export const pathText = (found: readonly PathValues[]) =>
   found.map((values) => values.map(valueText).join(' ')).join('')
 
 /** Formats JSONPath results for `-o jsonpath-as-json=…`, as one JSON array per template part. */
-export const pathJson = (found: readonly Values[]) =>
+export const pathJson = (found: readonly PathValues[]) =>
   found.map((values) => `${jsonText(values)}\n`).join('')
 
 export function valueText(value: unknown): string {

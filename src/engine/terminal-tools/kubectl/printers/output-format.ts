@@ -30,9 +30,9 @@ interface Formatted {
  * Formats one object. `isFirst` matters only for YAML, which puts `---` before every later
  * document.
  */
-export type Format = (object: unknown, isFirst: boolean) => Formatted
+export type ObjectFormatter = (object: unknown, isFirst: boolean) => Formatted
 
-const plainFormats: { readonly [name: string]: Format } = {
+const plainFormats: { readonly [name: string]: ObjectFormatter } = {
   json: (object) => ({
     text: `${isWatchEvent(object as object) ? compactJson(object) : jsonText(object)}\n`,
   }),
@@ -47,7 +47,7 @@ const plainFormats: { readonly [name: string]: Format } = {
 export const isWatchEvent = (object: object): object is { readonly object: KubeObject } =>
   Object.keys(object).join() === 'type,object'
 
-const templateFormats: { readonly [name: string]: (template: string, call: Call) => Format } = {
+const templateFormats: { readonly [name: string]: (template: string, call: Call) => ObjectFormatter } = {
   'go-template': goTemplateFormat,
   template: goTemplateFormat,
   jsonpath: jsonPathFormat(pathText),
@@ -74,7 +74,7 @@ export const formatNames: readonly string[] = [
  * Returns the formatter that `-o` selects. Undefined for an unknown format, and for formats that
  * the command handles itself, such as `name` and `wide`.
  */
-export function formatOf(call: Call): Format | undefined {
+export function formatOf(call: Call): ObjectFormatter | undefined {
   const output = outputOf(call)
   if (Object.hasOwn(plainFormats, output)) return plainFormats[output]
   const [, name = output, inlineArgument = ''] = /^([^=]*)=([\s\S]*)$/.exec(output) ?? []
@@ -100,7 +100,7 @@ function readTemplateFile({ env }: Call, path: string): string {
 }
 
 function jsonPathFormat(print: typeof pathText) {
-  return (template: string, { flags }: Call): Format => {
+  return (template: string, { flags }: Call): ObjectFormatter => {
     const allowsMissing = flags.is('allow-missing-template-keys')
     try {
       parseJsonPath(template)
@@ -122,7 +122,7 @@ function jsonPathFormat(print: typeof pathText) {
   }
 }
 
-function goTemplateFormat(template: string, { flags }: Call): Format {
+function goTemplateFormat(template: string, { flags }: Call): ObjectFormatter {
   const allowsMissing = flags.is('allow-missing-template-keys')
   const print = parseTemplateOrFail(template, allowsMissing)
   return (object) => {
@@ -149,7 +149,7 @@ function parseTemplateOrFail(template: string, allowsMissing: boolean) {
 /** Prints one object, then throws the failure of its template, if there was one. */
 export function* printFormatted(
   call: Call,
-  format: Format,
+  format: ObjectFormatter,
   object: unknown,
   isFirst: boolean,
 ): Task<void> {

@@ -5,7 +5,7 @@ import { compareText, sortKeys } from '../../../std/go-text'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { dryRunOf } from '../writing/dry-run'
-import { type Format, formatNames, formatOf, outputOf, printFormatted } from './output-format'
+import { type ObjectFormatter, formatNames, formatOf, outputOf, printFormatted } from './output-format'
 import { typedOrder } from './typed-order'
 
 export interface PrintOptions {
@@ -29,7 +29,7 @@ export interface PrintOptions {
 export class ObjectPrinter {
   readonly #call: Call
   readonly #options: PrintOptions
-  readonly #format: Format | undefined
+  readonly #format: ObjectFormatter | undefined
   #isFirst = true
 
   constructor(call: Call, options: PrintOptions) {

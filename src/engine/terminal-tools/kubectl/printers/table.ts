@@ -1,8 +1,8 @@
 import type { KubeObject } from '../../../api/object'
-import { type Column, labelsText } from '../../../api/tables/column'
+import { type TableColumn, labelsText } from '../../../api/tables/column'
 import type { Table, TableRow } from '../../../api/tables/table'
 
-export interface TableOptions {
+export interface TablePrintOptions {
   readonly isWide?: boolean
   readonly hasNoHeaders?: boolean
   readonly withNamespace?: boolean
@@ -19,18 +19,18 @@ export interface TableOptions {
  */
 export type TablePart = Pick<Table, 'columnDefinitions' | 'rows'>
 
-type PrintedColumn = Pick<Column, 'name' | 'type' | 'format' | 'priority'>
+type PrintedColumn = Pick<TableColumn, 'name' | 'type' | 'format' | 'priority'>
 
 /**
  * Converts the API server's Tables into lines of cells, like cli-runtime's `HumanReadablePrinter`.
  * The heading is repeated only if the columns change.
  */
 export class TablePrinter {
-  readonly #options: TableOptions
+  readonly #options: TablePrintOptions
   #columns: readonly PrintedColumn[] = []
   #isHeadingShown = false
 
-  constructor(options: TableOptions) {
+  constructor(options: TablePrintOptions) {
     this.#options = options
   }
 

@@ -4,11 +4,11 @@ import { applyMergePatch } from '../../../api/patch/merge-patch'
 import { applyStrategicPatch } from '../../../api/patch/strategic-patch'
 import { structOfKind } from '../../../api/schema/schema'
 import { CliFailure } from '../../cobra/failure'
-import type { PatchType } from './writing'
+import type { PatchFlavor } from './writing'
 
 /** Applies a patch on the client, without the API server. kubectl's `getPatchedJSON`. */
 export function patchLocally<T extends KubeObject>(
-  type: Exclude<PatchType, 'apply'>,
+  type: Exclude<PatchFlavor, 'apply'>,
   object: T,
   patch: unknown,
 ): T {

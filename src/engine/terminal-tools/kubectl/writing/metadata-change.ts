@@ -5,11 +5,11 @@ import type { Task } from '../../../sim/task'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { isLocal } from './change'
-import type { Changes } from './pairs'
+import type { PairChanges } from './pairs'
 
 interface MetadataChange {
   readonly resources: readonly string[]
-  readonly changes: Changes
+  readonly changes: PairChanges
   readonly what: 'label' | 'annotation'
   /** The base name of the example file in error messages, as in `-f pod.yaml`. */
   readonly file: 'pod' | 'rsrc'

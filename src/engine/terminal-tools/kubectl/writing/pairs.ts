@@ -21,7 +21,7 @@ export function splitPairs(args: readonly string[], what: string): ResourcesAndP
   throw new CliFailure(`all resources must be specified before ${what} changes: ${misplaced}`)
 }
 
-export interface Changes {
+export interface PairChanges {
   readonly set: ReadonlyMap<string, string>
   readonly removed: readonly string[]
 }
@@ -30,7 +30,7 @@ export function parsePairArgs(
   pairArgs: readonly string[],
   what: string,
   mayRemove = true,
-): Changes {
+): PairChanges {
   const set = new Map<string, string>()
   const removed: string[] = []
   const invalid: string[] = []
@@ -47,7 +47,7 @@ export function parsePairArgs(
 /** Returns a copy of a map with the changes applied. Removed keys are omitted, not set to null. */
 export function applyPairChanges(
   before: { readonly [key: string]: string } | undefined,
-  { set, removed }: Changes,
+  { set, removed }: PairChanges,
 ): { readonly [key: string]: string } {
   const entries = new Map(Object.entries(before ?? {}))
   for (const [key, value] of set) entries.set(key, value)

@@ -87,12 +87,12 @@ function withoutResourceVersion(object: KubeObject): KubeObject {
 }
 
 export interface Patch {
-  readonly type: PatchType
+  readonly type: PatchFlavor
   readonly body: unknown
   readonly query?: Query
 }
 
-export type PatchType = keyof typeof contentTypes
+export type PatchFlavor = keyof typeof contentTypes
 
 export const contentTypes = {
   apply: 'application/apply-patch+yaml',

@@ -13,19 +13,19 @@ import type { OptionRules } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 
-export interface Call {
+export interface CrictlCall {
   readonly process: Process
   readonly host: MachineHost
   readonly cri: Cri
   readonly options: Options
 }
 
-export interface Command {
+export interface CrictlCommand {
   readonly rules: OptionRules
-  run(call: Call): Task<void>
+  run(call: CrictlCall): Task<void>
 }
 
-export type Labels = { readonly [name: string]: string | undefined }
+export type CrictlLabels = { readonly [name: string]: string | undefined }
 
 const truncatedIdLength = 13
 const sizeUnits = ['B', 'kB', 'MB', 'GB', 'TB']
@@ -86,7 +86,7 @@ export function findById<T extends { readonly id: string }>(
 }
 
 /** Returns the operands. Throws if there are none. */
-export function requireOperands({ options }: Call): readonly string[] {
+export function requireOperands({ options }: CrictlCall): readonly string[] {
   if (options.operands.length === 0) throw new CliFailure('ID cannot be empty')
   return options.operands
 }
@@ -98,7 +98,7 @@ export function matchesPattern(pattern: string | undefined, text = ''): boolean 
   return regex instanceof Expression && regex.test(text)
 }
 
-export function matchesLabels(options: Options, labels: Labels): boolean {
+export function matchesLabels(options: Options, labels: CrictlLabels): boolean {
   return options.values('label').every((entry) => {
     const [name = '', value, extra] = entry.split('=')
     if (value !== undefined && extra === undefined) return labels[name] === value
@@ -111,7 +111,7 @@ export const limitOf = (options: Options): number | undefined =>
   options.has('l') ? 1 : Number(options.value('n')) || undefined
 
 /** Prints an object in the format that `--output` selects, by default JSON. */
-export function* printObject({ process, options }: Call, object: object): Task<void> {
+export function* printObject({ process, options }: CrictlCall, object: object): Task<void> {
   const format = options.value('o') ?? 'json'
   const json = JSON.stringify(object, null, 2)
   if (format === 'json') yield* process.print(`${json}\n`)
@@ -144,5 +144,5 @@ function expandTemplate(template: string, object: object): string {
 export const hasTableOutput = (options: Options): boolean =>
   (options.value('o') ?? 'table') === 'table'
 
-export const printLines = ({ process }: Call, lines: readonly string[]): Task<void> =>
+export const printLines = ({ process }: CrictlCall, lines: readonly string[]): Task<void> =>
   process.print(lines.map((line) => `${line}\n`).join(''))

@@ -10,13 +10,13 @@ import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import { shimOf } from '../system-processes'
 import {
-  type Call,
-  type Command,
+  type CrictlCall,
+  type CrictlCommand,
   containersOf,
   findById,
   formatAge,
   hasTableOutput,
-  type Labels,
+  type CrictlLabels,
   limitOf,
   matchesLabels,
   matchesPattern,
@@ -31,7 +31,7 @@ const stateNames = { created: 'Created', running: 'Running', exited: 'Exited' }
 const podOf = (cri: Cri, { podUid, sandboxId }: ContainerStatus): SandboxConfig | undefined =>
   cri.pod(podUid).sandboxes.find(({ id }) => id === sandboxId)?.config
 
-export function labelsOf(cri: Cri, status: ContainerStatus): Labels {
+export function labelsOf(cri: Cri, status: ContainerStatus): CrictlLabels {
   const pod = podOf(cri, status)
   return {
     'io.kubernetes.container.name': status.config.name,
@@ -57,7 +57,7 @@ const filters = {
   },
 }
 
-function selectContainers({ cri, options }: Call): readonly ContainerStatus[] {
+function selectContainers({ cri, options }: CrictlCall): readonly ContainerStatus[] {
   const limit = limitOf(options)
   const state = options.value('s')?.toLowerCase() ?? (options.has('a') ? undefined : 'running')
   if (state !== undefined && !/^(created|running|exited|unknown)$/.test(state)) {
@@ -88,7 +88,7 @@ function summaryOf(cri: Cri, status: ContainerStatus) {
   }
 }
 
-const ps: Command = {
+const ps: CrictlCommand = {
   rules: {
     short: `${filters.short}o:qrv`,
     long: {
@@ -159,7 +159,7 @@ function statusOf(cri: Cri, status: ContainerStatus): object {
 }
 
 /** Returns the runtime's verbose information about a container. */
-function infoOf({ host }: Call, { id, sandboxId, config }: ContainerStatus): object {
+function infoOf({ host }: CrictlCall, { id, sandboxId, config }: ContainerStatus): object {
   const running = shimOf(host)?.container(id)
   const variables = Object.entries(config.env)
   const process = running && {
@@ -176,7 +176,7 @@ function infoOf({ host }: Call, { id, sandboxId, config }: ContainerStatus): obj
   }
 }
 
-const inspect: Command = {
+const inspect: CrictlCommand = {
   rules: {
     short: `${filters.short}o:q`,
     long: { ...filters.long, output: 'o', quiet: 'q', template: ':' },
@@ -196,10 +196,10 @@ const inspect: Command = {
 }
 
 /** Returns the IDs on the command line, or with `--all` those of all containers. */
-const targetsOf = (call: Call): readonly string[] =>
+const targetsOf = (call: CrictlCall): readonly string[] =>
   call.options.has('a') ? containersOf(call.cri).map(({ id }) => id) : requireOperands(call)
 
-const stop: Command = {
+const stop: CrictlCommand = {
   rules: {
     short: 'at:',
     long: { all: 'a', timeout: 't' },
@@ -215,7 +215,7 @@ const stop: Command = {
   },
 }
 
-const rm: Command = {
+const rm: CrictlCommand = {
   rules: {
     short: 'afk',
     long: { all: 'a', force: 'f', 'keep-logs': 'k' },

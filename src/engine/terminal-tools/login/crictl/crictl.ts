@@ -12,7 +12,7 @@ import { Options, parseOptionsInto } from '../../../userland/shell/getopt'
 import type { OptionRules } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
-import { type Command, printLines, printObject } from './call'
+import { type CrictlCommand, printLines, printObject } from './call'
 import { containerCommands } from './containers'
 import { imageCommands } from './images'
 import { podCommands } from './pods'
@@ -35,7 +35,7 @@ const globalRules: OptionRules = {
   usage: '[global options] command [command options]',
 }
 
-const info: Command = {
+const info: CrictlCommand = {
   rules: {
     short: 'o:q',
     long: { output: 'o', quiet: 'q', template: ':' },
@@ -52,7 +52,7 @@ const info: Command = {
   },
 }
 
-const version: Command = {
+const version: CrictlCommand = {
   rules: { short: '', usage: '' },
   run: (call) =>
     printLines(call, [
@@ -63,7 +63,7 @@ const version: Command = {
     ]),
 }
 
-const commands = new Map<string, Command>(
+const commands = new Map<string, CrictlCommand>(
   Object.entries({
     ...containerCommands,
     ...podCommands,

@@ -6,7 +6,7 @@ import { wait } from '../../../sim/task'
 import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import {
-  type Command,
+  type CrictlCommand,
   containersOf,
   formatSize,
   hasTableOutput,
@@ -36,7 +36,7 @@ const statusOf = (image: ImageStatus): object => ({
   pinned: isPinned(image),
 })
 
-const images: Command = {
+const images: CrictlCommand = {
   rules: {
     short: 'f:o:qv',
     long: { digests: '', filter: 'f', 'no-trunc': '', output: 'o', quiet: 'q', verbose: 'v' },
@@ -66,7 +66,7 @@ const images: Command = {
   },
 }
 
-const inspecti: Command = {
+const inspecti: CrictlCommand = {
   rules: {
     short: 'o:q',
     long: { output: 'o', quiet: 'q', template: ':' },
@@ -80,7 +80,7 @@ const inspecti: Command = {
   },
 }
 
-const pull: Command = {
+const pull: CrictlCommand = {
   rules: {
     short: 'u:',
     long: { auth: ':', creds: ':', username: 'u' },
@@ -96,7 +96,7 @@ const pull: Command = {
   },
 }
 
-const rmi: Command = {
+const rmi: CrictlCommand = {
   rules: {
     short: 'aq',
     long: { all: 'a', prune: 'q' },

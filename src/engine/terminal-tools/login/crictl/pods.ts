@@ -7,12 +7,12 @@ import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import { shimOf } from '../system-processes'
 import {
-  type Call,
-  type Command,
+  type CrictlCall,
+  type CrictlCommand,
   findById,
   formatAge,
   hasTableOutput,
-  type Labels,
+  type CrictlLabels,
   limitOf,
   matchesLabels,
   matchesPattern,
@@ -23,7 +23,7 @@ import {
   truncateId,
 } from './call'
 
-const labelsOf = ({ config }: SandboxStatus): Labels => ({
+const labelsOf = ({ config }: SandboxStatus): CrictlLabels => ({
   ...config.labels,
   'io.kubernetes.pod.name': config.name,
   'io.kubernetes.pod.namespace': config.namespace,
@@ -45,7 +45,7 @@ const filters = {
   },
 }
 
-function selectSandboxes({ cri, options }: Call): readonly SandboxStatus[] {
+function selectSandboxes({ cri, options }: CrictlCall): readonly SandboxStatus[] {
   const state = options.value('s')?.toLowerCase()
   if (state !== undefined && state !== 'ready' && state !== 'notready') {
     throw new CliFailure('--state should be ready or notready')
@@ -70,7 +70,7 @@ function summaryOf(sandbox: SandboxStatus) {
   }
 }
 
-const pods: Command = {
+const pods: CrictlCommand = {
   rules: {
     short: `${filters.short}v`,
     long: { ...filters.long, id: ':', 'no-trunc': '', verbose: 'v' },
@@ -103,7 +103,7 @@ const pods: Command = {
   },
 }
 
-const inspectp: Command = {
+const inspectp: CrictlCommand = {
   rules: {
     short: filters.short,
     long: { ...filters.long, template: ':' },
@@ -128,7 +128,7 @@ const inspectp: Command = {
   },
 }
 
-const stopp: Command = {
+const stopp: CrictlCommand = {
   rules: { short: '', usage: 'POD-ID [POD-ID...]' },
   *run(call) {
     for (const prefix of requireOperands(call)) {
@@ -138,7 +138,7 @@ const stopp: Command = {
   },
 }
 
-const rmp: Command = {
+const rmp: CrictlCommand = {
   rules: {
     short: 'af',
     long: { all: 'a', force: 'f' },

@@ -2,10 +2,10 @@
 import { wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { formatColumns } from '../programs/columns'
-import { type Command, containersOf, formatSize, matchesLabels, truncateId } from './call'
+import { type CrictlCommand, containersOf, formatSize, matchesLabels, truncateId } from './call'
 import { labelsOf } from './containers'
 
-export const stats: Command = {
+export const stats: CrictlCommand = {
   rules: {
     short: 'ao:p:s:w',
     long: { all: 'a', id: ':', label: ':', output: 'o', pod: 'p', seconds: 's', watch: 'w' },

@@ -10,10 +10,10 @@ import { parseGoDuration } from '../../../std/go-duration'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 import { BackgroundRead } from '../../kubectl/pods/background-read'
-import { type Call, type Command, containersOf, findById } from './call'
+import { type CrictlCall, type CrictlCommand, containersOf, findById } from './call'
 
 /** Returns the time that `--since` names, as a duration or a timestamp. */
-function sinceOf({ options, process }: Call): Micros {
+function sinceOf({ options, process }: CrictlCall): Micros {
   const text = options.value('since')
   if (!text) return 0
   const duration = parseGoDuration(text)
@@ -24,7 +24,7 @@ function sinceOf({ options, process }: Call): Micros {
   return time
 }
 
-function findLogSource({ cri, options }: Call): ContainerStatus {
+function findLogSource({ cri, options }: CrictlCall): ContainerStatus {
   const all = containersOf(cri)
   const found = findById(all, options.operands[0], 'container')
   if (!options.has('p')) return found
@@ -37,7 +37,7 @@ function findLogSource({ cri, options }: Call): ContainerStatus {
   return previous
 }
 
-const logs: Command = {
+const logs: CrictlCommand = {
   rules: {
     short: 'fprs:t',
     long: {
@@ -113,7 +113,7 @@ function* relay(process: Process, session: ExecSession, hasInput: boolean): Task
   }
 }
 
-const exec: Command = {
+const exec: CrictlCommand = {
   rules: {
     short: '+ist',
     long: { interactive: 'i', sync: 's', timeout: ':', tty: 't' },

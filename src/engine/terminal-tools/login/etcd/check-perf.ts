@@ -7,8 +7,8 @@ import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
-import { type Command, exitCodes } from './command-line'
-import { Connection } from './connection'
+import { type EtcdCommand, exitCodes } from './command-line'
+import { EtcdConnection } from './connection'
 import { defragment } from './maintenance-commands'
 
 interface Load {
@@ -33,7 +33,7 @@ interface Results {
   readonly errors: Map<string, number>
 }
 
-export const checkPerf: Command = {
+export const checkPerf: EtcdCommand = {
   short: 'Check the performance of the etcd cluster',
   flags: defineFlags({ bool: 'auto-compact auto-defrag', string: 'load prefix' }),
   *run(call) {
@@ -41,7 +41,7 @@ export const checkPerf: Command = {
     const load = loadOf(flags.get('load') ?? 's')
     const prefix = flags.get('prefix') ?? '/etcdctl-check-perf/'
     const range = { key: prefix, rangeEnd: prefixEnd(prefix) }
-    const connection = new Connection(call)
+    const connection = new EtcdConnection(call)
     const existing = yield* connection.send({ type: 'range', request: { ...range, limit: 1 } })
     if (existing.count > 0 || prefix.startsWith('/registry')) {
       const hint = `Delete with 'etcdctl del --prefix ${prefix}' first`

@@ -9,7 +9,7 @@ import type { Flag, Flags } from '../../../std/pflag/flags'
 import { setFlag } from '../../../std/pflag/parse'
 import { reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { type Command as CobraCommand, type CommandTable, commandTree } from '../../cobra/command'
+import { type CobraCommand, type CommandTable, commandTree } from '../../cobra/command'
 import { type Cli, parseCommandLine, unknownCommandMessage } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { changedFlags } from '../../cobra/flag-gaps'
@@ -21,9 +21,9 @@ export const exitCodes = { invalidInput: 3, badFeature: 4, interrupted: 5, badAr
 export const badArgs = (message: string): CliFailure => new CliFailure(message, exitCodes.badArgs)
 
 export type Commands = CommandTable<MachineCall>
-export type Command = Commands[string]
+export type EtcdCommand = Commands[string]
 
-export interface Tool {
+export interface EtcdTool {
   readonly name: 'etcdctl' | 'etcdutl'
   readonly short: string
   /** The flags of all subcommands. For `etcdctl`, each can also be an environment variable. */
@@ -39,7 +39,7 @@ export const unreadFlags: UnreadOptions = {
   redundant: 'insecure-transport physical range',
 }
 
-export function toolProgram(env: ProcessEnv, tool: Tool): Program {
+export function toolProgram(env: ProcessEnv, tool: EtcdTool): Program {
   return (process) =>
     exitCodeOf(process.computer, runTool(env, process, tool), ({ message }) =>
       process.errors.write(bytesOf(`Error: ${message}\n`)),
@@ -51,7 +51,7 @@ function cliOf({
   globalFlags,
   commands,
   notSimulated,
-}: Tool): Cli<CobraCommand<MachineCall>> {
+}: EtcdTool): Cli<CobraCommand<MachineCall>> {
   const root = commandTree(name, commands)
   return {
     root,
@@ -65,7 +65,7 @@ function cliOf({
   }
 }
 
-function* runTool(env: ProcessEnv, process: Process, tool: Tool): Task<unknown> {
+function* runTool(env: ProcessEnv, process: Process, tool: EtcdTool): Task<unknown> {
   const args = process.args.slice(1)
   const { command, path, flags } = yield* parseCommandLine(cliOf(tool), args, process.errors)
   if (flags.is('help') || !command.run) {
@@ -98,7 +98,7 @@ function addVariables(
 }
 
 /** Lists the commands at or below `path`, and the flags. */
-function usageOf(tool: Tool, path: string, ownFlags: readonly Flag[] = []): string {
+function usageOf(tool: EtcdTool, path: string, ownFlags: readonly Flag[] = []): string {
   const commands = Object.entries(tool.commands)
     .filter(([name]) => `${tool.name} ${name} `.startsWith(`${path} `))
     .map(([name, { short }]) => `\t${name.padEnd(20)}${short}\n`)
@@ -112,7 +112,7 @@ function usageOf(tool: Tool, path: string, ownFlags: readonly Flag[] = []): stri
   ].join('\n')
 }
 
-export const versionCommand = (name: string): Command => ({
+export const versionCommand = (name: string): EtcdCommand => ({
   short: `Prints the version of ${name}`,
   *run({ process }) {
     yield* process.print(`${name} version: ${etcdVersion}\nAPI version: 3.6\n`)

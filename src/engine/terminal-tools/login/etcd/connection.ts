@@ -40,7 +40,7 @@ export const endpointsOf = ({ flags }: MachineCall): readonly string[] => flags.
 /** The endpoints of the command line or, with `--cluster`, the client URLs of all members. */
 export function* selectEndpoints(call: MachineCall): Task<readonly string[]> {
   if (!call.flags.is('cluster')) return endpointsOf(call)
-  const result = yield* new Connection(call).try({ type: 'memberList' })
+  const result = yield* new EtcdConnection(call).try({ type: 'memberList' })
   if (result.ok) return sortMembers(result.value.members).flatMap(({ clientUrls }) => clientUrls)
   const reason = result.message
   throw new CliFailure(`failed to fetch endpoints from etcd cluster member list: ${reason}`)
@@ -49,7 +49,7 @@ export function* selectEndpoints(call: MachineCall): Task<readonly string[]> {
 export const sortMembers = (members: readonly Member[]): Member[] =>
   [...members].sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1))
 
-export class Connection {
+export class EtcdConnection {
   readonly #call: MachineCall
   readonly #endpoints: readonly string[]
   readonly #addresses: readonly string[]

@@ -7,7 +7,7 @@ import {
   prefixEnd,
   type ResponseHeader,
   type WatchClosed,
-  type WatchEvent,
+  type EtcdEvent,
 } from '../../../control-plane/etcd/rpc'
 import { Channel, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
@@ -19,7 +19,7 @@ import { readAll } from '../../../userland/shell/streams'
 import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import { badArgs, type Commands, exitCodes } from './command-line'
-import { Connection } from './connection'
+import { EtcdConnection } from './connection'
 import { parseLeaseId } from './lease-commands'
 import { formatFields, formatOf, headerFields, headerJson, omitEmpty, printOutput } from './output'
 import { encodeStoredValue } from './stored-value'
@@ -56,7 +56,7 @@ export const keyCommands: Commands = {
     flags: defineFlags({ bool: 'prefix from-key prev-kv range' }),
     *run(call) {
       const request = { ...rangeOf(call, 'del'), prevKv: call.flags.is('prev-kv') }
-      const response = yield* new Connection(call).send({ type: 'deleteRange', request })
+      const response = yield* new EtcdConnection(call).send({ type: 'deleteRange', request })
       const { header, deleted, prevKvs } = response
       yield* printOutput(call, {
         simple: `${deleted}\n${prevKvs.map((kv) => formatKv(call, kv)).join('')}`,
@@ -84,7 +84,7 @@ function compaction(): Commands[string] {
       if (!/^\d{1,16}$/.test(text)) {
         throw new CliFailure(`strconv.ParseInt: parsing "${text}": invalid syntax`)
       }
-      yield* new Connection(call).send({ type: 'compact', revision: Number(text) })
+      yield* new EtcdConnection(call).send({ type: 'compact', revision: Number(text) })
       yield* call.process.print(`compacted revision ${text}\n`)
     },
   }
@@ -135,7 +135,7 @@ function* get(call: MachineCall): Task<void> {
     keysOnly: flags.is('keys-only'),
     countOnly,
   }
-  const { header, count, ...found } = yield* new Connection(call).send({ type: 'range', request })
+  const { header, count, ...found } = yield* new EtcdConnection(call).send({ type: 'range', request })
   const kvs = compare ? [...found.kvs].sort(compare).slice(0, limit || undefined) : found.kvs
   const more = !countOnly && kvs.length < count
   // Each format encodes every value, so only the selected one is built.
@@ -185,7 +185,7 @@ function* put(call: MachineCall): Task<void> {
   if (text === undefined && value === '') throw badArgs(usage)
   const lease = parseLeaseId(flags.get('lease') ?? '0')
   const request = { key, value, lease, prevKv: flags.is('prev-kv') }
-  const { header, prevKv } = yield* new Connection(call).send({ type: 'put', request })
+  const { header, prevKv } = yield* new EtcdConnection(call).send({ type: 'put', request })
   yield* printOutput(call, {
     simple: `OK\n${prevKv ? formatKv(call, prevKv) : ''}`,
     json: { header: headerJson(header), prev_kv: prevKv && kvJson(prevKv) },
@@ -196,12 +196,12 @@ function* put(call: MachineCall): Task<void> {
 function* watch(call: MachineCall): Task<void> {
   const { flags, process } = call
   const range = { ...rangeOf(call, 'watch'), prevKv: flags.is('prev-kv'), requireLeader: true }
-  const connection = new Connection(call)
+  const connection = new EtcdConnection(call)
   const { header } = yield* connection.send({ type: 'status' })
   const client = connection.client()
-  const messages = new Channel<readonly WatchEvent[] | WatchClosed>()
+  const messages = new Channel<readonly EtcdEvent[] | WatchClosed>()
   const sink = {
-    onEvents: (events: readonly WatchEvent[]) => messages.send(events),
+    onEvents: (events: readonly EtcdEvent[]) => messages.send(events),
     onClosed: (closed: WatchClosed) => messages.send(closed),
     onProgress: () => {},
   }
@@ -230,11 +230,11 @@ function* watch(call: MachineCall): Task<void> {
 function printEvents(
   call: MachineCall,
   header: ResponseHeader,
-  events: readonly WatchEvent[],
+  events: readonly EtcdEvent[],
 ): Task<void> {
-  const format = ({ type, kv, prevKv }: WatchEvent) =>
+  const format = ({ type, kv, prevKv }: EtcdEvent) =>
     `${type.toUpperCase()}\n${prevKv ? formatKv(call, prevKv) : ''}${formatKv(call, kv)}`
-  const toJson = ({ type, kv, prevKv }: WatchEvent) =>
+  const toJson = ({ type, kv, prevKv }: EtcdEvent) =>
     omitEmpty({
       type: Number(type === 'delete'),
       kv: kvJson(kv),

@@ -4,7 +4,7 @@ import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import { badArgs, type Commands } from './command-line'
-import { Connection } from './connection'
+import { EtcdConnection } from './connection'
 import { headerJson, printOutput } from './output'
 
 const formatId = (id: number) => id.toString(16).padStart(16, '0')
@@ -29,7 +29,7 @@ export const leaseCommands: Commands = {
         throw badArgs(`bad TTL (strconv.ParseInt: parsing "${text}": invalid syntax)`)
       }
       const request = { ttlSeconds: Number(text) }
-      const result = yield* new Connection(call).try({ type: 'leaseGrant', request })
+      const result = yield* new EtcdConnection(call).try({ type: 'leaseGrant', request })
       if (!result.ok) throw new CliFailure(`failed to grant lease (${result.message})`)
       const { header, id, ttlSeconds } = result.value
       yield* printOutput(call, {
@@ -41,7 +41,7 @@ export const leaseCommands: Commands = {
   'lease list': {
     short: 'List all active leases',
     *run(call) {
-      const { header, ids } = yield* new Connection(call).send({ type: 'leaseList' })
+      const { header, ids } = yield* new EtcdConnection(call).send({ type: 'leaseList' })
       yield* printOutput(call, {
         simple: `found ${ids.length} leases\n${ids.map((id) => `${formatId(id)}\n`).join('')}`,
         json: { ...headerJson(header), leases: ids.map((id) => ({ id })) },
@@ -52,7 +52,7 @@ export const leaseCommands: Commands = {
     short: 'Revokes leases',
     *run(call) {
       const id = parseLeaseId(onlyOperand(call, 'lease revoke command needs 1 argument'))
-      const result = yield* new Connection(call).try({ type: 'leaseRevoke', id })
+      const result = yield* new EtcdConnection(call).try({ type: 'leaseRevoke', id })
       if (!result.ok) throw new CliFailure(`failed to revoke lease (${result.message})`)
       const json = { header: headerJson(result.value.header) }
       yield* printOutput(call, { simple: `lease ${formatId(id)} revoked\n`, json })
@@ -65,7 +65,7 @@ export const leaseCommands: Commands = {
       const id = parseLeaseId(
         onlyOperand(call, 'lease timetolive command needs lease ID as argument'),
       )
-      const { result } = yield* new Connection(call).attempt({ type: 'leaseTimeToLive', id })
+      const { result } = yield* new EtcdConnection(call).attempt({ type: 'leaseTimeToLive', id })
       if (!result.ok && result.error !== 'lease not found') throw new CliFailure(result.message)
       if (!result.ok) return yield* call.process.print(`lease ${formatId(id)} already expired\n`)
       const { grantedTtlSeconds, ttlSeconds, keys } = result.value

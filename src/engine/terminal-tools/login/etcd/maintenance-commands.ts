@@ -3,7 +3,7 @@
 
 import type { EtcdResponses } from '../../../control-plane/etcd/responses'
 import type {
-  Alarm,
+  EtcdAlarm,
   AlarmResponse,
   EtcdRequest,
   StatusResponse,
@@ -15,7 +15,7 @@ import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import type { Commands } from './command-line'
-import { Connection, selectEndpoints } from './connection'
+import { EtcdConnection, selectEndpoints } from './connection'
 import { formatBytes, formatOf, headerJson, idToNumber, omitEmpty, printOutput } from './output'
 
 export const storageVersion = '3.6.0'
@@ -63,13 +63,13 @@ export const maintenanceCommands: Commands = {
   'alarm list': {
     short: 'Lists all alarms',
     *run(call) {
-      yield* printAlarms(call, yield* new Connection(call).send({ type: 'alarmList' }))
+      yield* printAlarms(call, yield* new EtcdConnection(call).send({ type: 'alarmList' }))
     },
   },
   'alarm disarm': {
     short: 'Disarms all alarms',
     *run(call) {
-      yield* printAlarms(call, yield* new Connection(call).send({ type: 'alarmDisarm' }))
+      yield* printAlarms(call, yield* new EtcdConnection(call).send({ type: 'alarmDisarm' }))
     },
   },
   defrag: {
@@ -90,7 +90,7 @@ export function* defragment(call: MachineCall): Task<number> {
   let exitCode = 0
   for (const endpoint of yield* selectEndpoints(call)) {
     const elapsed = startStopwatch(call)
-    const result = yield* new Connection(call, [endpoint]).try({ type: 'defragment' })
+    const result = yield* new EtcdConnection(call, [endpoint]).try({ type: 'defragment' })
     const subject = `etcd member[${endpoint}]. took ${elapsed()}`
     if (result.ok) yield* process.print(`Finished defragmenting ${subject}\n`)
     else {
@@ -106,7 +106,7 @@ function* askEach<R extends EtcdRequest>(call: MachineCall, request: R, what: st
   const responses: [endpoint: string, response: EtcdResponses[R['type']]][] = []
   let exitCode = 0
   for (const endpoint of yield* selectEndpoints(call)) {
-    const result = yield* new Connection(call, [endpoint]).try(request)
+    const result = yield* new EtcdConnection(call, [endpoint]).try(request)
     if (result.ok) responses.push([endpoint, result.value])
     else {
       const message = `Failed to get the ${what} of endpoint ${endpoint} (${result.message})\n`
@@ -129,7 +129,7 @@ function* checkHealth(call: MachineCall): Task<void> {
   const { env, process } = call
   const results: Health[] = []
   let warnings = ''
-  function* check(endpoint: string, connection: Connection): Task<void> {
+  function* check(endpoint: string, connection: EtcdConnection): Task<void> {
     const elapsed = startStopwatch(call)
     const read = yield* connection.attempt({ type: 'range', request: { key: 'health' } })
     const took = elapsed()
@@ -138,7 +138,7 @@ function* checkHealth(call: MachineCall): Task<void> {
     results.push({ endpoint, health: error === undefined, took, error })
   }
   const checks = (yield* selectEndpoints(call)).map((url) =>
-    check(url, new Connection(call, [url])),
+    check(url, new EtcdConnection(call, [url])),
   )
   for (const done of checks.map((task) => env.spawn(task))) yield* wait(done)
   yield* process.errors.write(bytesOf(warnings))
@@ -163,14 +163,14 @@ function* printHealth({ process }: MachineCall, { endpoint, took, error }: Healt
 }
 
 /** Returns the health error for a cluster's alarms. Undefined if there are none. */
-function* describeAlarms(connection: Connection): Task<string | undefined> {
+function* describeAlarms(connection: EtcdConnection): Task<string | undefined> {
   const { result } = yield* connection.attempt({ type: 'alarmList' })
   if (!result.ok) return 'Unable to fetch the alarm list'
   const types = result.value.alarms.map(({ type }) => `${type} `)
   return types.length > 0 ? `Active Alarm(s): ${types.join('')}` : undefined
 }
 
-const formatAlarm = ({ memberId, type }: Alarm) => `memberID:${idToNumber(memberId)} alarm:${type} `
+const formatAlarm = ({ memberId, type }: EtcdAlarm) => `memberID:${idToNumber(memberId)} alarm:${type} `
 
 function printAlarms(call: MachineCall, { header, alarms }: AlarmResponse): Task<void> {
   const list = alarms.map(({ memberId }) => ({ memberID: idToNumber(memberId), alarm: 1 }))

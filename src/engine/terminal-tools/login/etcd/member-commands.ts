@@ -7,7 +7,7 @@ import { goQuote } from '../../../std/go-text'
 import { defineFlags } from '../../../std/pflag/flags'
 import type { MachineCall } from '../machine-call'
 import { badArgs, type Commands } from './command-line'
-import { Connection, endpointsOf, sortMembers } from './connection'
+import { EtcdConnection, endpointsOf, sortMembers } from './connection'
 import { isSerializable } from './key-commands'
 import { headerJson, idToNumber, omitEmpty, printOutput } from './output'
 
@@ -22,7 +22,7 @@ export const memberCommands: Commands = {
     flags: defineFlags({ string: 'consistency' }),
     *run(call) {
       const serializable = isSerializable(call)
-      const response = yield* new Connection(call).send({ type: 'memberList', serializable })
+      const response = yield* new EtcdConnection(call).send({ type: 'memberList', serializable })
       const titles = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER']
       const rows = sortMembers(response.members).map((member) => {
         const { id, name, peerUrls, clientUrls, isLearner } = member
@@ -34,14 +34,14 @@ export const memberCommands: Commands = {
   'member promote': {
     short: 'Promotes a non-voting member in the cluster',
     *run(call) {
-      const response = yield* new Connection(call).send({ type: 'memberPromote', id: idOf(call) })
+      const response = yield* new EtcdConnection(call).send({ type: 'memberPromote', id: idOf(call) })
       yield* printChange(call, 'promoted in', response)
     },
   },
   'member remove': {
     short: 'Removes a member from the cluster',
     *run(call) {
-      const response = yield* new Connection(call).send({ type: 'memberRemove', id: idOf(call) })
+      const response = yield* new EtcdConnection(call).send({ type: 'memberRemove', id: idOf(call) })
       yield* printChange(call, 'removed from', response)
     },
   },
@@ -50,7 +50,7 @@ export const memberCommands: Commands = {
     flags: defineFlags({ string: 'peer-urls' }),
     *run(call) {
       const request = { type: 'memberUpdate', id: idOf(call), peerUrls: peerUrlsOf(call) } as const
-      yield* printChange(call, 'updated in', yield* new Connection(call).send(request))
+      yield* printChange(call, 'updated in', yield* new EtcdConnection(call).send(request))
     },
   },
   'move-leader': {
@@ -58,7 +58,7 @@ export const memberCommands: Commands = {
     *run(call) {
       const id = idOf(call)
       for (const endpoint of endpointsOf(call)) {
-        const connection = new Connection(call, [endpoint])
+        const connection = new EtcdConnection(call, [endpoint])
         const { header, leader } = yield* connection.send({ type: 'status' })
         if (header.memberId !== leader) continue
         yield* connection.send({ type: 'moveLeader', id })
@@ -90,7 +90,7 @@ function* addMember(call: MachineCall): Task<void> {
   if (call.operands.length > 1) throw badArgs('too many arguments')
   const peerUrls = peerUrlsOf(call)
   const isLearner = call.flags.is('learner')
-  const response = yield* new Connection(call).send({ type: 'memberAdd', peerUrls, isLearner })
+  const response = yield* new EtcdConnection(call).send({ type: 'memberAdd', peerUrls, isLearner })
   const { header, member, members } = response
   const cluster = sortMembers(members).flatMap((each) =>
     each.peerUrls.map((url) => `${each.id === member.id ? name : each.name}=${url}`),

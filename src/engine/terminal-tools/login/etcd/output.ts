@@ -8,17 +8,17 @@ import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import { exitCodes } from './command-line'
 
-export interface Table {
+export interface EtcdctlTable {
   readonly titles: readonly string[]
   readonly rows: readonly (readonly unknown[])[]
 }
 
 /** A response in each format. */
-export interface Output {
+export interface EtcdOutput {
   readonly json: unknown
   /** Undefined if the simple format is the table's rows, separated by commas. */
   readonly simple?: Bytes
-  readonly table?: Table
+  readonly table?: EtcdctlTable
   readonly fields?: Bytes
 }
 
@@ -29,7 +29,7 @@ export function formatOf({ flags }: MachineCall): string {
   throw new CliFailure('unsupported output format', exitCodes.badFeature)
 }
 
-export function* printOutput(call: MachineCall, output: Output): Task<void> {
+export function* printOutput(call: MachineCall, output: EtcdOutput): Task<void> {
   const format = formatOf(call)
   const bytes = render(format, output)
   if (bytes === undefined) {
@@ -46,7 +46,7 @@ export function* printOutput(call: MachineCall, output: Output): Task<void> {
   yield* call.process.write(bytes)
 }
 
-function render(format: string, { json, simple, table, fields }: Output): Bytes | undefined {
+function render(format: string, { json, simple, table, fields }: EtcdOutput): Bytes | undefined {
   if (format === 'json') return bytesOf(`${toJson(json)}\n`)
   if (format === 'table') return table && bytesOf(formatTable(table))
   if (format === 'fields') return fields
@@ -91,7 +91,7 @@ export function headerFields({ clusterId, memberId, revision, raftTerm }: Respon
   return formatFields({ ...ids, Revision: revision, RaftTerm: raftTerm })
 }
 
-function formatTable({ titles, rows }: Table): string {
+function formatTable({ titles, rows }: EtcdctlTable): string {
   const cells = rows.map((row) => row.map(String))
   const widths = titles.map((title, index) =>
     Math.max(title.length, ...cells.map((row) => row[index]?.length ?? 0)),

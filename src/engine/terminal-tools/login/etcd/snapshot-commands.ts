@@ -25,8 +25,8 @@ import { defineFlags } from '../../../std/pflag/flags'
 import { errorText } from '../../../userland/files/errno'
 import { CliFailure, unwrapFile } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
-import { badArgs, type Command, exitCodes } from './command-line'
-import { Connection, endpointsOf } from './connection'
+import { badArgs, type EtcdCommand, exitCodes } from './command-line'
+import { EtcdConnection, endpointsOf } from './connection'
 import { startStopwatch, storageVersion } from './maintenance-commands'
 import { formatBytes, formatFields, printOutput } from './output'
 
@@ -43,7 +43,7 @@ function decode(file: Bytes): Database {
   return database
 }
 
-export const snapshotSave: Command = {
+export const snapshotSave: EtcdCommand = {
   short: 'Stores an etcd node backend snapshot to a given file',
   *run(call) {
     const { process, operands } = call
@@ -57,7 +57,7 @@ export const snapshotSave: Command = {
       const list = endpoints.join(' ')
       throw fail(`snapshot must be requested to one selected node, not multiple [${list}]`)
     }
-    const connection = new Connection(call)
+    const connection = new EtcdConnection(call)
     const part = `${path}.part`
     const created = files.write(part, '', 0o600)
     if (!created.ok) {
@@ -91,7 +91,7 @@ export const snapshotSave: Command = {
   },
 }
 
-export const snapshotStatus: Command = {
+export const snapshotStatus: EtcdCommand = {
   short: 'Gets backend snapshot status of a given file',
   *run(call) {
     const [path = ''] = call.operands
@@ -112,7 +112,7 @@ export const snapshotStatus: Command = {
   },
 }
 
-export const snapshotRestore: Command = {
+export const snapshotRestore: EtcdCommand = {
   short: 'Restores an etcd member snapshot to an etcd directory',
   flags: defineFlags({
     int: 'bump-revision initial-memory-map-size',

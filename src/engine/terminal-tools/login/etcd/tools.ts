@@ -4,7 +4,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { defineFlags } from '../../../std/pflag/flags'
 import type { Program } from '../../../userland/shell/process'
 import { checkPerf } from './check-perf'
-import { type Tool, toolProgram, versionCommand } from './command-line'
+import { type EtcdTool, toolProgram, versionCommand } from './command-line'
 import { connectionFlags } from './connection'
 import { keyCommands } from './key-commands'
 import { leaseCommands } from './lease-commands'
@@ -12,7 +12,7 @@ import { maintenanceCommands } from './maintenance-commands'
 import { memberCommands } from './member-commands'
 import { snapshotRestore, snapshotSave, snapshotStatus } from './snapshot-commands'
 
-export const etcdctl: Tool = {
+export const etcdctl: EtcdTool = {
   name: 'etcdctl',
   short: 'A simple command line client for etcd3.',
   globalFlags: [...connectionFlags, ...defineFlags({ bool: 'hex', string: 'w|write-out' })],
@@ -28,7 +28,7 @@ export const etcdctl: Tool = {
   notSimulated: 'auth completion downgrade elect lock make-mirror role txn user'.split(' '),
 }
 
-export const etcdutl: Tool = {
+export const etcdutl: EtcdTool = {
   name: 'etcdutl',
   short: 'An administrative command line tool for etcd3.',
   globalFlags: defineFlags({ string: 'w|write-out' }),

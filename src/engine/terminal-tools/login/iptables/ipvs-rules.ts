@@ -5,13 +5,13 @@ import { addForwarding, addMasquerade, type ProxyTables, rejectOptions } from '.
 import {
   comment,
   inState,
-  type Match,
+  type RuleMatch,
   matchLocalAddress,
   type Rule,
   type TableBuilder,
 } from './table'
 
-const inSet = (name: string, directions: string): Match => ({
+const inSet = (name: string, directions: string): RuleMatch => ({
   saved: `-m set --match-set ${name} ${directions}`,
   listed: `match-set ${name} ${directions}`,
 })
@@ -130,7 +130,7 @@ export function writeIpvsModeRules(
  */
 function acceptExternalIp(rule: Rule): readonly Rule[] {
   const { matches = [] } = rule
-  const fromOtherMachine: Match = {
+  const fromOtherMachine: RuleMatch = {
     saved: '-m physdev ! --physdev-is-in -m addrtype ! --src-type LOCAL',
     listed: 'PHYSDEV match ! --physdev-is-in ADDRTYPE match src-type !LOCAL',
   }

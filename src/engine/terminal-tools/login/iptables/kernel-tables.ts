@@ -11,7 +11,7 @@ import {
   inState,
   matchLocalAddress,
   type Rule,
-  type Table,
+  type IptablesTable,
   TableBuilder,
   toPort,
 } from './table'
@@ -26,7 +26,7 @@ export interface KernelTablesContext {
  * Builds a machine's iptables tables from its simulated network state: the rules of the kubelet and
  * kube-proxy, and the `hostPort` rules of the CNI portmap plugin.
  */
-export function kernelTables(context: KernelTablesContext): readonly Table[] {
+export function kernelTables(context: KernelTablesContext): readonly IptablesTable[] {
   const kernel = kernelNetwork(context.host)
   const { rules, hostPorts, proxy, leftover } = kernel
   const mangle = new TableBuilder('PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING')

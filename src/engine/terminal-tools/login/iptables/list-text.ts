@@ -1,6 +1,6 @@
-import type { Chain, Rule, Table } from './table'
+import type { IptablesChain, Rule, IptablesTable } from './table'
 
-export interface ListOptions {
+export interface RuleListOptions {
   readonly isNumeric: boolean
   readonly isVerbose: boolean
   readonly hasNumbers: boolean
@@ -11,9 +11,9 @@ const portNames: { readonly [port: string]: string } = { 53: 'domain', 80: 'http
 
 /** Formats chains of a table as `iptables -L` does. Packet and byte counters are always zero. */
 export function formatChainList(
-  { chains }: Table,
-  selected: readonly Chain[],
-  listOptions: ListOptions,
+  { chains }: IptablesTable,
+  selected: readonly IptablesChain[],
+  listOptions: RuleListOptions,
 ): string {
   const jumps = chains.flatMap(({ rules }) => rules.map(({ target }) => target))
   return selected
@@ -37,7 +37,7 @@ const columnsPlain = 'target     prot opt source               destination      
 const columnsVerbose =
   ' pkts bytes target     prot opt in     out     source               destination         '
 
-function formatListedRule(rule: Rule, { isNumeric, isVerbose }: ListOptions): string {
+function formatListedRule(rule: Rule, { isNumeric, isVerbose }: RuleListOptions): string {
   const { source, destination, protocol = 'all', matches = [], target = '', options } = rule
   const address = (text = anywhere) => {
     const plain = text.replace('! ', '!')

@@ -1,10 +1,10 @@
 import { formatDate } from '../../../userland/shell/dates'
-import type { Rule, Table } from './table'
+import type { Rule, IptablesTable } from './table'
 
 export const iptablesVersion = 'v1.8.11'
 
 /** Formats tables as `iptables-save` does, in the syntax that `iptables-restore` reads. */
-export function formatSavedTables(tables: readonly Table[], now: number): string {
+export function formatSavedTables(tables: readonly IptablesTable[], now: number): string {
   const timestamp = formatDate(now, '%a %b %e %H:%M:%S %Y')
   return tables
     .map(({ name, chains }) =>

@@ -1,13 +1,13 @@
 // Generates, for display only, the rules of kube-proxy's iptables mode. Mirrors `syncProxyRules` in
 // pkg/proxy/iptables.
-import type { Backend } from '../../../node/network/endpoints'
+import type { ServiceBackend } from '../../../node/network/endpoints'
 import { serverAddress } from '../../../node/network/virtual-servers'
 import { chainNameHash } from '../proxy/hashed-name'
 import type { ServicePortView } from '../proxy/service-ports'
 import {
   comment,
   inState,
-  type Match,
+  type RuleMatch,
   matchLocalAddress,
   matchMark,
   oneIn,
@@ -60,7 +60,7 @@ export function writeIptablesModeRules(
  * traffic that has no endpoints or comes from a disallowed source.
  */
 function addFilterJumps(filter: TableBuilder): void {
-  const jump = (text: string, target: string, ...first: readonly Match[]): Rule => ({
+  const jump = (text: string, target: string, ...first: readonly RuleMatch[]): Rule => ({
     matches: [...first, comment(text)],
     target,
   })
@@ -254,7 +254,7 @@ function addFirewall(view: ServicePortView, nat: TableBuilder): void {
   nat.add(firewall, { matches: [comment(dropComment)] })
 }
 
-const endpointChain = ({ name, protocol }: ServicePortView, backend: Backend): string =>
+const endpointChain = ({ name, protocol }: ServicePortView, backend: ServiceBackend): string =>
   `KUBE-SEP-${chainNameHash(`${name}${protocol}${serverAddress(backend)}`, 16)}`
 
 /**
@@ -265,7 +265,7 @@ function addLoadBalancingRules(
   view: ServicePortView,
   nat: TableBuilder,
   chain: string,
-  backends: readonly Backend[],
+  backends: readonly ServiceBackend[],
 ): void {
   const { name, affinitySeconds } = view
   const endpoints = backends.map((backend) => ({
@@ -274,7 +274,7 @@ function addLoadBalancingRules(
   }))
   if (affinitySeconds > 0) {
     const affinityRules = endpoints.map(({ target, said: commentMatch }): Rule => {
-      const recent: Match = {
+      const recent: RuleMatch = {
         saved: `-m recent --rcheck --seconds ${affinitySeconds} --reap --name ${target} --mask 255.255.255.255 --rsource`,
         listed: `recent: CHECK seconds: ${affinitySeconds} reap name: ${target} side: source mask: 255.255.255.255`,
       }
@@ -289,11 +289,11 @@ function addLoadBalancingRules(
   if (randomRules.length > 0) nat.add(chain, ...randomRules)
 }
 
-function addEndpoint(view: ServicePortView, nat: TableBuilder, backend: Backend): void {
+function addEndpoint(view: ServicePortView, nat: TableBuilder, backend: ServiceBackend): void {
   const { name, protocol, affinitySeconds } = view
   const chain = endpointChain(view, backend)
   const destination = serverAddress(backend)
-  const recordClient: Match = {
+  const recordClient: RuleMatch = {
     saved: `-m recent --set --name ${chain} --mask 255.255.255.255 --rsource`,
     listed: `recent: SET name: ${chain} side: source mask: 255.255.255.255`,
   }

@@ -5,7 +5,7 @@
  * A rule's match or target option in two formats: `saved` for `iptables-save`, and `listed` for
  * `iptables -L`.
  */
-export interface Match {
+export interface RuleMatch {
   readonly saved: string
   readonly listed: string
 }
@@ -14,45 +14,45 @@ export interface Rule {
   readonly source?: string
   readonly destination?: string
   readonly protocol?: string
-  readonly matches?: readonly Match[]
+  readonly matches?: readonly RuleMatch[]
   /** The rule's `-j` target. Undefined for a rule that only counts packets. */
   readonly target?: string
-  readonly options?: Match
+  readonly options?: RuleMatch
 }
 
-export interface Chain {
+export interface IptablesChain {
   readonly name: string
   /** The chain's default policy. Only built-in chains have one. */
   readonly policy?: 'ACCEPT'
   readonly rules: readonly Rule[]
 }
 
-export interface Table {
+export interface IptablesTable {
   readonly name: string
-  readonly chains: readonly Chain[]
+  readonly chains: readonly IptablesChain[]
 }
 
-export const comment = (text: string): Match => ({
+export const comment = (text: string): RuleMatch => ({
   saved: `-m comment --comment "${text}"`,
   listed: `/* ${text} */`,
 })
 
-export const toPort = (protocol: string, port: number): Match => ({
+export const toPort = (protocol: string, port: number): RuleMatch => ({
   saved: `-m ${protocol} --dport ${port}`,
   listed: `${protocol} dpt:${port}`,
 })
 
-export const matchMark = (value: string, not = ''): Match => ({
+export const matchMark = (value: string, not = ''): RuleMatch => ({
   saved: `-m mark ${not}--mark ${value}`,
   listed: `mark match ${not}${value}`,
 })
 
-export const inState = (states: string, not = ''): Match => ({
+export const inState = (states: string, not = ''): RuleMatch => ({
   saved: `-m conntrack ${not}--ctstate ${states}`,
   listed: `${not}ctstate ${states}`,
 })
 
-export const matchLocalAddress = (side: 'src' | 'dst'): Match => ({
+export const matchLocalAddress = (side: 'src' | 'dst'): RuleMatch => ({
   saved: `-m addrtype --${side}-type LOCAL`,
   listed: `ADDRTYPE match ${side}-type LOCAL`,
 })
@@ -61,7 +61,7 @@ export const matchLocalAddress = (side: 'src' | 'dst'): Match => ({
  * Returns a match for one in `count` packets, chosen at random. The probability is rounded to 31
  * bits, as the Linux kernel stores it.
  */
-export function oneIn(count: number): Match {
+export function oneIn(count: number): RuleMatch {
   const probability = (Math.round((1 / count) * 2 ** 31) / 2 ** 31).toFixed(11)
   return {
     saved: `-m statistic --mode random --probability ${probability}`,
@@ -102,12 +102,12 @@ export class TableBuilder {
     for (const chain of chains) this.#rules.set(chain, [])
   }
 
-  table(name: string): Table {
+  table(name: string): IptablesTable {
     const customChains = [...this.#rules.keys()]
       .filter((chain) => !this.#builtIn.includes(chain))
       .sort()
     const chains = [...this.#builtIn, ...customChains].map(
-      (chain): Chain => ({
+      (chain): IptablesChain => ({
         name: chain,
         ...(this.#builtIn.includes(chain) ? { policy: 'ACCEPT' } : {}),
         rules: this.#rules.get(chain) ?? [],

@@ -1,6 +1,6 @@
 // Derives the IPVS virtual servers that kube-proxy would create, as `syncProxyRules` in
 // pkg/proxy/ipvs does.
-import type { Backend } from '../../../node/network/endpoints'
+import type { ServiceBackend } from '../../../node/network/endpoints'
 import type { ServicePortView } from '../proxy/service-ports'
 
 /** An IPVS virtual server: one protocol, address and port, with its real servers. */
@@ -8,7 +8,7 @@ export interface VirtualService {
   readonly protocol: string
   readonly ip: string
   readonly port: number
-  readonly servers: readonly Backend[]
+  readonly servers: readonly ServiceBackend[]
   /**
    * The persistence timeout for session affinity, in seconds, or 0 if the virtual server is not
    * persistent.

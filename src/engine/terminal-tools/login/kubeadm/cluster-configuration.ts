@@ -41,21 +41,21 @@ export interface ClusterConfiguration {
   readonly unsimulated: readonly string[]
 }
 
-export type Section = { readonly [field: string]: unknown } | null | undefined
+export type ConfigSection = { readonly [field: string]: unknown } | null | undefined
 
 export const defaultServiceSubnet = '10.96.0.0/12'
 export const kubeadmConfig = { namespace: 'kube-system', name: 'kubeadm-config' } as const
 
 export function listIn(section: unknown, field: string): readonly unknown[] {
-  const value = (section as Section)?.[field] ?? []
+  const value = (section as ConfigSection)?.[field] ?? []
   if (Array.isArray(value)) return value
   throw new CliFailure(`json: cannot unmarshal ${typeof value} into the list ${field}`)
 }
 
 export const argumentsIn = (section: unknown, field = 'extraArgs'): readonly Argument[] =>
   listIn(section, field).map((item) => ({
-    name: String((item as Section)?.name ?? ''),
-    value: String((item as Section)?.value ?? ''),
+    name: String((item as ConfigSection)?.name ?? ''),
+    value: String((item as ConfigSection)?.value ?? ''),
   }))
 
 const volumesIn = (section: unknown) =>
@@ -90,12 +90,12 @@ export function parseClusterConfiguration(text: string): ClusterConfiguration {
   if (!parsed.ok) {
     throw new CliFailure(`failed to decode cluster configuration data: ${parsed.error}`)
   }
-  const fields = (parsed.value as Section) ?? {}
+  const fields = (parsed.value as ConfigSection) ?? {}
   const period = fields.certificateValidityPeriod
   const certificateValidity = period ? parseGoDuration(String(period)) : undefined
   if (typeof certificateValidity === 'string') throw new CliFailure(certificateValidity)
-  const etcd = fields.etcd as Section
-  const networking = fields.networking as Section
+  const etcd = fields.etcd as ConfigSection
+  const networking = fields.networking as ConfigSection
   return {
     text,
     clusterName: String(fields.clusterName || 'kubernetes'),

@@ -16,7 +16,7 @@ import {
   type ClusterConfiguration,
   defaultServiceSubnet,
   parseClusterConfiguration,
-  type Section,
+  type ConfigSection,
 } from './cluster-configuration'
 import { readCertificate } from './pki'
 
@@ -47,7 +47,7 @@ export function* readDocuments(files: UserFiles, path?: string): Task<KubeadmCal
   const decoded = decodeText(toByteArray(bytes))
   const parsed = parseYamlDocuments('text' in decoded ? decoded.text : textOf(bytes))
   if (!parsed.ok) throw new CliFailure(`unable to read config from "${path}": ${parsed.error}`)
-  const documents = parsed.value.filter(Boolean) as readonly NonNullable<Section>[]
+  const documents = parsed.value.filter(Boolean) as readonly NonNullable<ConfigSection>[]
   return new Map(documents.map((document) => [String(document.kind ?? ''), document]))
 }
 
@@ -77,7 +77,7 @@ export function* localConfiguration(call: KubeadmCall): Task<ClusterConfiguratio
   )
   const text = patchYaml(host.installed.cluster, [
     !isInstalled && clusterDefaults,
-    (document?.etcd as Section)?.external && { etcd: null },
+    (document?.etcd as ConfigSection)?.external && { etcd: null },
     document,
     ...fromFlags,
     { kubernetesVersion: isLabel ? kubeadmVersion(call) : version.replace(/^(?=\d)/, 'v') },

@@ -21,7 +21,7 @@ import { parseToken, publicKeyPin } from './tokens'
 const discoveryTimeout = minutes(5)
 const retryInterval = seconds(5)
 
-export interface Discovery {
+export interface JoinDiscovery {
   /** The `host:port` of an API server, or of the load balancer in front of them. */
   readonly endpoint: string
   readonly token: BootstrapToken
@@ -32,7 +32,7 @@ export interface Discovery {
 }
 
 /** Validates the operand and flags of `kubeadm join` that select the cluster. */
-export function parseDiscovery(call: KubeadmCall): Discovery {
+export function parseDiscovery(call: KubeadmCall): JoinDiscovery {
   const { operands, flags } = call
   const [endpoint] = operands
   if (endpoint === undefined) {
@@ -88,7 +88,7 @@ function* readSignedKubeconfig(
 }
 
 /** Returns the bootstrap kubeconfig: the cluster's CA and address, and the token. */
-export function* discover(call: KubeadmCall, discovery: Discovery): Task<KubeconfigFields> {
+export function* discover(call: KubeadmCall, discovery: JoinDiscovery): Task<KubeconfigFields> {
   const { endpoint, token, pins } = discovery
   const text = yield* readSignedKubeconfig(call, createClient(call, { server: endpoint }), token)
   const roots = parseCertificates(

@@ -4,7 +4,7 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { joinKubeconfigs, kubeadmCertificates } from '../../../api/pki/kubeadm'
-import { Kubeconfig, type KubeconfigFields } from '../../../api/pki/kubeconfig'
+import { EmbeddedKubeconfig, type KubeconfigFields } from '../../../api/pki/kubeconfig'
 import { bootstrapKubeconfigPath, kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
 import { NODES } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
@@ -211,7 +211,7 @@ function* bootstrapKubelet(
   const server = call.flags.is('control-plane')
     ? `https://${host.machine.ip}:6443`
     : bootstrap.server
-  writeFile(call, bootstrapKubeconfigPath, new Kubeconfig({ ...bootstrap, server }).toString())
+  writeFile(call, bootstrapKubeconfigPath, new EmbeddedKubeconfig({ ...bootstrap, server }).toString())
   const value = call.flags.is('control-plane') ? '' : taints.map(formatTaint).join()
   const taintArgs = value ? [{ name: 'register-with-taints', value }] : []
   yield* writeKubeletFlags(call, [...taintArgs, ...kubeletArgs])

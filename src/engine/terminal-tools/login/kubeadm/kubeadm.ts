@@ -9,7 +9,7 @@ import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { type Command, type CommandTable, commandTree } from '../../cobra/command'
+import { type CobraCommand, type CommandTable, commandTree } from '../../cobra/command'
 import { type Cli, type FoundCommand, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
@@ -97,7 +97,7 @@ function assertSimulated(path: string): void {
   if (isUnsimulatedCommand(path)) throw new CliFailure(refusedGap('program', path))
 }
 
-const cli: Cli<Command<KubeadmCall>> = {
+const cli: Cli<CobraCommand<KubeadmCall>> = {
   root: commandTree('kubeadm', commands),
   globalFlags: defineUnreadFlags({ ignored: 'v|v=' }),
   describeUnknownCommand(word, { path }) {
@@ -112,7 +112,7 @@ const cli: Cli<Command<KubeadmCall>> = {
   },
 }
 
-function helpOf({ command, path, definitions }: FoundCommand<Command<KubeadmCall>>): string {
+function helpOf({ command, path, definitions }: FoundCommand<CobraCommand<KubeadmCall>>): string {
   if (!command.run) return usage
   return `Flags of ${path}:\n${definitions.map(({ name }) => `      --${name}\n`).join('')}`
 }

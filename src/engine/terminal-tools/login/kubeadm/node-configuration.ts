@@ -13,7 +13,7 @@ import {
   type Argument,
   argumentsIn,
   listIn,
-  type Section,
+  type ConfigSection,
   unsimulatedFields,
 } from './cluster-configuration'
 import { kubeadmApiVersion } from './configuration-file'
@@ -48,7 +48,7 @@ const silentFields = [
     caCertPath=/etc/kubernetes/pki/ca.crt`),
 ]
 
-export const nodeDefaults = (name: string): Section => ({
+export const nodeDefaults = (name: string): ConfigSection => ({
   nodeRegistration: {
     criSocket: 'unix:///var/run/containerd/containerd.sock',
     imagePullPolicy: 'IfNotPresent',
@@ -62,14 +62,14 @@ export const nodeDefaults = (name: string): Section => ({
 /** Adds a document's fields to the call's flags, and reports the fields that have no effect. */
 export function* mergeFlags(
   call: KubeadmCall,
-  document: Section,
+  document: ConfigSection,
   flagFields: { readonly [flag: string]: string },
 ): Task<Flags> {
   if (document?.dryRun) throw new CliFailure(refusedGap('field', 'dryRun'))
   const paths = { ...sharedFlagFields, ...flagFields }
   const silent = [...silentFields, ...Object.values(paths)]
   yield* reportUnsimulated(call.process, unsimulatedFields(document, silent), 'field')
-  const fieldOf = (section: unknown, name: string) => (section as Section)?.[name]
+  const fieldOf = (section: unknown, name: string) => (section as ConfigSection)?.[name]
   const flags = new Flags([])
   for (const [name, path] of Object.entries(paths)) {
     const value = String(path.split('.').reduce(fieldOf, document) || '')
@@ -79,8 +79,8 @@ export function* mergeFlags(
   return flags
 }
 
-export function registrationOf(document: Section): NodeRegistration {
-  const node = document?.nodeRegistration as Section
+export function registrationOf(document: ConfigSection): NodeRegistration {
+  const node = document?.nodeRegistration as ConfigSection
   return {
     kubeletArgs: argumentsIn(node, 'kubeletExtraArgs'),
     taints: node?.taints ? (listIn(node, 'taints').filter(Boolean) as Taint[]) : undefined,
@@ -105,7 +105,7 @@ export function* loadJoinCall(call: KubeadmCall): Task<KubeadmCall> {
   if (!call.flags.has('config')) return call
   yield* validateDocuments(call, 'join')
   const document = call.documents.get('JoinConfiguration')
-  if ((document?.discovery as Section)?.file) {
+  if ((document?.discovery as ConfigSection)?.file) {
     throw new CliFailure(
       refusedGap(
         'field',

@@ -16,7 +16,7 @@ import {
   kubeadmCertificates,
   kubeadmKubeconfigs,
 } from '../../../api/pki/kubeadm'
-import { Kubeconfig, loadKubeconfig } from '../../../api/pki/kubeconfig'
+import { EmbeddedKubeconfig, loadKubeconfig } from '../../../api/pki/kubeconfig'
 import { generateKey, PublicKeyFile } from '../../../api/pki/private-key'
 import type { Task } from '../../../sim/task'
 import { lazyReader } from '../../../userland/files/lazy-file'
@@ -116,7 +116,7 @@ export function renew(
   const keyPair = issueKeyPair(old, options)
   const fields = managed.file ? undefined : readKubeconfig(call, managed.name)
   if (fields) {
-    const kubeconfig = new Kubeconfig({ ...fields, roots: [options.ca.certificate], keyPair })
+    const kubeconfig = new EmbeddedKubeconfig({ ...fields, roots: [options.ca.certificate], keyPair })
     writeFile(call, pathOf(managed.name), kubeconfig.toString())
   } else writeKeyPair(call, managed.file ?? '', keyPair)
   return true

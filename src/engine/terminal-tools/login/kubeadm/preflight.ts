@@ -12,7 +12,7 @@ import { isListening, type KubeadmCall, manifestPath } from './call'
 import { listIn } from './cluster-configuration'
 
 /** A failed check. `--ignore-preflight-errors` takes its name. */
-export interface Problem {
+export interface PreflightProblem {
   readonly name: string
   readonly message: string
   readonly isWarning?: boolean
@@ -23,17 +23,17 @@ const megabytesMin = 1_700
 
 const pathName = (path: string) => path.replaceAll('/', '-')
 
-export const existingFiles = ({ process }: KubeadmCall, paths: readonly string[]): Problem[] =>
+export const existingFiles = ({ process }: KubeadmCall, paths: readonly string[]): PreflightProblem[] =>
   paths
     .filter((path) => process.files.exists(path))
     .map((path) => ({ name: `FileAvailable-${pathName(path)}`, message: `${path} already exists` }))
 
-const usedPorts = (call: KubeadmCall, ports: readonly number[]): Problem[] =>
+const usedPorts = (call: KubeadmCall, ports: readonly number[]): PreflightProblem[] =>
   ports
     .filter((port) => isListening(call, port))
     .map((port) => ({ name: `Port-${port}`, message: `Port ${port} is in use` }))
 
-export const missingPrivileges = ({ process }: KubeadmCall): Problem[] =>
+export const missingPrivileges = ({ process }: KubeadmCall): PreflightProblem[] =>
   process.files.user.uid === 0
     ? []
     : [{ name: 'IsPrivilegedUser', message: 'user is not running as root' }]
@@ -47,14 +47,14 @@ function dialRuntime({ env, flags, host: { runtimeSocket } }: KubeadmCall): stri
 export const runtimeOf = (call: KubeadmCall): Cri | undefined =>
   dialRuntime(call) ? undefined : call.env.host.find<Cri>(criServiceName)
 
-function missingRuntime(call: KubeadmCall): Problem[] {
+function missingRuntime(call: KubeadmCall): PreflightProblem[] {
   const error = dialRuntime(call)
   const context =
     'could not connect to the container runtime: failed to create new CRI runtime service'
   return error ? [{ name: 'CRI', message: `${context}: ${error}` }] : []
 }
 
-function disabledKubelet({ process }: KubeadmCall): Problem[] {
+function disabledKubelet({ process }: KubeadmCall): PreflightProblem[] {
   const message = "kubelet service is not enabled, please run 'systemctl enable kubelet.service'"
   return isEnabled(process.files, 'kubelet')
     ? []
@@ -62,14 +62,14 @@ function disabledKubelet({ process }: KubeadmCall): Problem[] {
 }
 
 /** The checks of every machine that is to become a node: `addCommonChecks`. */
-export const nodeProblems = (call: KubeadmCall): Problem[] => [
+export const nodeProblems = (call: KubeadmCall): PreflightProblem[] => [
   ...missingRuntime(call),
   ...enabledSwap(call),
   ...disabledKubelet(call),
   ...usedPorts(call, [kubeletPort]),
 ]
 
-export function* missingResources({ env }: KubeadmCall): Iterable<Problem> {
+export function* missingResources({ env }: KubeadmCall): Iterable<PreflightProblem> {
   const { cpu = 0, memory = 0 } = env.host.size ?? {}
   const cpus = quantityValue(mustQuantity(cpu))
   const megabytes = Math.floor(quantityValue(mustQuantity(memory)) / 2 ** 20)
@@ -83,13 +83,13 @@ export function* missingResources({ env }: KubeadmCall): Iterable<Problem> {
   }
 }
 
-function enabledSwap({ env }: KubeadmCall): Problem[] {
+function enabledSwap({ env }: KubeadmCall): PreflightProblem[] {
   const message =
     'swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node'
   return linuxKernel(env).swap.active.length > 0 ? [{ name: 'Swap', message, isWarning: true }] : []
 }
 
-export function disabledForwarding({ env }: KubeadmCall): Problem[] {
+export function disabledForwarding({ env }: KubeadmCall): PreflightProblem[] {
   if (linuxKernel(env).sysctl(forwardingSysctls.ipv4) === '1') return []
   const path = `/proc/sys/${forwardingSysctls.ipv4}`
   return [{ name: `FileContent-${pathName(path)}`, message: `${path} contents are not set to 1` }]
@@ -99,8 +99,8 @@ export function disabledForwarding({ env }: KubeadmCall): Problem[] {
 export function controlPlaneProblems(
   call: KubeadmCall,
   hasLocalEtcd: boolean,
-  others: readonly Problem[] = [],
-): Problem[] {
+  others: readonly PreflightProblem[] = [],
+): PreflightProblem[] {
   const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']
   const problems = [
     ...usedPorts(call, [6443, 10_259, 10_257]),
@@ -130,7 +130,7 @@ export function ignoredChecks({ flags, documents }: KubeadmCall): readonly strin
 }
 
 /** Prints a warning for each problem that the user ignores, and fails if there are others. */
-export function* reportProblems(call: KubeadmCall, problems: readonly Problem[]): Task<void> {
+export function* reportProblems(call: KubeadmCall, problems: readonly PreflightProblem[]): Task<void> {
   const ignored = ignoredChecks(call)
   let errors = ''
   for (const { name, message, isWarning } of problems) {

@@ -21,7 +21,7 @@ import {
   warn,
 } from './call'
 import { fetchConfiguration } from './cluster-configuration'
-import { missingPrivileges, type Problem, reportProblems } from './preflight'
+import { missingPrivileges, type PreflightProblem, reportProblems } from './preflight'
 
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
 const servers = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
@@ -56,7 +56,7 @@ function healthCheckJob(call: KubeadmCall) {
 }
 
 /** The check `CreateJob`, which fails unless the cluster runs a pod within a minute. */
-function* checkJob(call: KubeadmCall, client: ApiClient, nodes: readonly Node[]): Task<Problem[]> {
+function* checkJob(call: KubeadmCall, client: ApiClient, nodes: readonly Node[]): Task<PreflightProblem[]> {
   if (nodes.every(({ spec }) => spec.unschedulable)) {
     const reason = 'there are no schedulable Nodes in the cluster'
     yield* warn(

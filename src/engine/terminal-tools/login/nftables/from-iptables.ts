@@ -1,4 +1,4 @@
-import type { Match, Rule, Table } from '../iptables/table'
+import type { RuleMatch, Rule, IptablesTable } from '../iptables/table'
 import type { NftObject, NftTable } from './table'
 
 const hooks: { readonly [chain: string]: string } = {
@@ -22,7 +22,7 @@ function priorityOf(table: string, chain: string): string {
  * Converts an iptables table to the form that `nft list` shows. With iptables-nft, the Linux kernel
  * stores both kinds of rules as nftables rules.
  */
-export function fromIptables({ name, chains }: Table): NftTable {
+export function fromIptables({ name, chains }: IptablesTable): NftTable {
   const objects = chains.map((chain): NftObject => {
     const hook = hooks[chain.name]
     const type = name === 'nat' ? 'nat' : 'filter'
@@ -70,7 +70,7 @@ const matchTranslations: readonly (readonly [RegExp, (...parts: string[]) => str
   [/^-m set --match-set (\S+)/, () => 'xt match "set"'],
 ]
 
-function matchText({ saved }: Match): string {
+function matchText({ saved }: RuleMatch): string {
   for (const [pattern, translate] of matchTranslations) {
     const [all, ...parts] = pattern.exec(saved) ?? []
     if (all !== undefined) return translate(...parts)
@@ -79,7 +79,7 @@ function matchText({ saved }: Match): string {
   return `xt match "${/^-m (\w+)/.exec(saved)?.[1] ?? ''}"`
 }
 
-function verdict(target: string, options: Match | undefined): string {
+function verdict(target: string, options: RuleMatch | undefined): string {
   const saved = options?.saved ?? ''
   if (target === 'DNAT') return `dnat to ${saved.replace('--to-destination ', '')}`
   if (target === 'MASQUERADE') return saved ? 'masquerade fully-random' : 'masquerade'

@@ -1,6 +1,6 @@
 // Chain names of kube-proxy's nftables mode. Mirrors `servicePortChainNameBase` and
 // `servicePortEndpointChainNameBase` in pkg/proxy/nftables.
-import type { Backend } from '../../../node/network/endpoints'
+import type { ServiceBackend } from '../../../node/network/endpoints'
 import { chainNameHash } from '../proxy/hashed-name'
 import type { ServicePortView } from '../proxy/service-ports'
 
@@ -13,5 +13,5 @@ const withHashPrefix = (name: string): string => `${chainNameHash(name, 8)}-${na
 export const portChainBase = ({ service, protocol, portName }: ServicePortView): string =>
   withHashPrefix(`${service}/${protocol}/${portName}`)
 
-export const endpointChainBase = (view: ServicePortView, { ip, port }: Backend): string =>
+export const endpointChainBase = (view: ServicePortView, { ip, port }: ServiceBackend): string =>
   withHashPrefix(`${view.service}/${view.protocol}/${view.portName}__${ip}/${port}`)

@@ -1,7 +1,7 @@
 // Generates, for display only, the table of kube-proxy's nftables mode. Mirrors `setupNFTables` and
 // `syncProxyRules` in pkg/proxy/nftables.
 import { formatAddressRange } from '../../../api/networking/address-range'
-import type { Backend } from '../../../node/network/endpoints'
+import type { ServiceBackend } from '../../../node/network/endpoints'
 import type { KernelNetwork } from '../../../node/network/kernel'
 import { serverAddress } from '../../../node/network/virtual-servers'
 import { type Micros, seconds } from '../../../sim/time'
@@ -184,7 +184,7 @@ const internalBackends = ({
   isInternalLocal,
   local,
   cluster,
-}: ServicePortView): readonly Backend[] => (isInternalLocal ? local : cluster)
+}: ServicePortView): readonly ServiceBackend[] => (isInternalLocal ? local : cluster)
 /**
  * Returns the endpoints for external traffic to a Service, according to its
  * `externalTrafficPolicy`.
@@ -193,7 +193,7 @@ const externalBackends = ({
   isExternalLocal,
   local,
   cluster,
-}: ServicePortView): readonly Backend[] => (isExternalLocal ? local : cluster)
+}: ServicePortView): readonly ServiceBackend[] => (isExternalLocal ? local : cluster)
 const hasFirewall = ({ balancerIps, sourceRanges }: ServicePortView): boolean =>
   balancerIps.length > 0 && sourceRanges.length > 0
 
@@ -283,7 +283,7 @@ function chainsOf(view: ServicePortView, podRange: string): readonly NftObject[]
   const mark = 'jump mark-for-masquerade'
   const masqueradeOffCluster = `ip daddr ${clusterIp} ${protocol} dport ${port} ip saddr != ${podRange} ${mark}`
   const loadBalancingRules = (
-    backends: readonly Backend[],
+    backends: readonly ServiceBackend[],
     isInternal: boolean,
   ): readonly string[] => {
     if (backends.length === 0) return []

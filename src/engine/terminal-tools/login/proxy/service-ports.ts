@@ -2,7 +2,7 @@
 // generated. Mirrors kube-proxy's `BaseServicePortInfo` and `CategorizeEndpoints`.
 import type { ServicePort } from '../../../api/generated/core-v1'
 import { formatAddressRange, isInRange } from '../../../api/networking/address-range'
-import type { Backend, NodeTopology } from '../../../node/network/endpoints'
+import type { ServiceBackend, NodeTopology } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import type { Destination } from '../../../node/network/rules'
 
@@ -41,21 +41,21 @@ export interface ServicePortView {
    * The endpoints for the `Cluster` traffic policy. Empty if no traffic to this port uses that
    * policy.
    */
-  readonly cluster: readonly Backend[]
+  readonly cluster: readonly ServiceBackend[]
   /**
    * The endpoints on this node, for the `Local` traffic policy. Empty if no traffic to this port
    * uses that policy.
    */
-  readonly local: readonly Backend[]
+  readonly local: readonly ServiceBackend[]
   /** All endpoints that this node may send traffic to: the union of `cluster` and `local`. */
-  readonly reachable: readonly Backend[]
+  readonly reachable: readonly ServiceBackend[]
 }
 
 interface AddressedDestination extends Destination {
   readonly address: string
 }
 
-const noBackends: readonly Backend[] = []
+const noBackends: readonly ServiceBackend[] = []
 
 /**
  * Groups a node's Service rules by Service port, in the order in which they were added. Includes

@@ -1,13 +1,13 @@
 // What the commands of `docker`, `minikube image` and `kind load` share.
 import { isImageReference } from '../../../api/images/image-reference'
-import { dockerPlace, type ImagePlace, type ImageTag } from '../../../lab/commands/docker'
+import { dockerPlace, type ImagePlace, type PushedTag } from '../../../lab/commands/docker'
 import type { ImageManifest } from '../../../node/runtime/images/registry'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import type { Flags } from '../../../std/pflag/flags'
 import { reportGap } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
-import { type Command, type CommandTable, commandTree } from '../../cobra/command'
+import { type CobraCommand, type CommandTable, commandTree } from '../../cobra/command'
 import { type Cli, commandLineGap, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { unknownFlagGap } from '../../cobra/flag-gaps'
@@ -27,7 +27,7 @@ interface ImageTool {
 
 /** Creates a program whose `args` are the words after `name`. */
 export function imageTool(name: string, tool: ImageTool) {
-  const cli: Cli<Command<DockerCall>> = {
+  const cli: Cli<CobraCommand<DockerCall>> = {
     root: commandTree(name, tool.commands),
     globalFlags: [],
     describeUnknownCommand: refuseSubcommand,
@@ -73,7 +73,7 @@ export function daemonOf({ host, process }: DockerCall) {
   )
 }
 
-export function setTag({ host }: DockerCall, tag: ImageTag): void {
+export function setTag({ host }: DockerCall, tag: PushedTag): void {
   const error = host.perform({ type: 'setImageTag', ...tag })
   if (error) throw new CliFailure(`Error: ${error}`)
 }

@@ -1,5 +1,5 @@
 // What `docker`, and the image commands of minikube and kind, need from the cluster.
-import type { LabCommand, LineNote } from '../../../lab/commands/commands'
+import type { LabCommand, DockerfileNote } from '../../../lab/commands/commands'
 import type { ContextFile, ImagePlace } from '../../../lab/commands/docker'
 import type { InstallerName } from '../../../lab/spec/spec'
 import type { ImageManifest } from '../../../node/runtime/images/registry'
@@ -39,10 +39,10 @@ export interface DockerHost {
   /** Returns the images by full name. Undefined for a node whose runtime is down. */
   list(place: ImagePlace): ReadonlyMap<string, ImageManifest> | undefined
   build(command: BuildCommand): Task<{
-    readonly fault?: LineNote
-    readonly notes?: readonly LineNote[]
+    readonly fault?: DockerfileNote
+    readonly notes?: readonly DockerfileNote[]
     readonly used?: readonly ContextFile[]
-    readonly skipped?: readonly LineNote[]
+    readonly skipped?: readonly DockerfileNote[]
   }>
   /** Stores a successful build, so that a run without its history can repeat it. */
   recordBuild(command: BuildCommand): void

@@ -6,7 +6,7 @@ import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { Micros } from '../../../sim/time'
 import type { Flags } from '../../../std/pflag/flags'
 import type { Process } from '../../../userland/shell/process'
-import type { Server } from '../../kubectl/environment'
+import type { ServerHandle } from '../../kubectl/environment'
 import type { DockerHost } from '../docker/host'
 
 /** A machine that runs a kubelet or is meant to. */
@@ -36,7 +36,7 @@ export interface InstallerHost {
   readonly docker: DockerHost
   readonly state: InstallerState
   /** The API server, with the administrator's rights whatever the user's current context is. */
-  readonly server: Server
+  readonly server: ServerHandle
   now(): Micros
   /** Returns the administrator's kubeconfig as it was installed. */
   kubeconfig(): string

@@ -6,7 +6,7 @@ import type { Gap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { type Command, commandTree } from '../../cobra/command'
+import { type CobraCommand, commandTree } from '../../cobra/command'
 import { type Cli, commandLineGap, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { defineUnreadFlags } from '../../cobra/flag-gaps'
@@ -29,7 +29,7 @@ const usage = `This is Kubarium's simulation of kind. It acts on the running clu
 const clusterFlags = defineFlags({ string: 'kubeconfig n|name' })
 const kubeconfigFlags = [...clusterFlags, ...defineUnreadFlags({ ignored: 'internal' })]
 
-const kind: Cli<Command<InstallerCall>> = {
+const kind: Cli<CobraCommand<InstallerCall>> = {
   root: commandTree<InstallerCall>('kind', {
     'create cluster': {
       run: create,

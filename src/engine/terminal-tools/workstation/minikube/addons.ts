@@ -11,7 +11,7 @@ import { CliFailure } from '../../cobra/failure'
 import { bodyOf, statusOf } from '../../kubectl/failure'
 import { poll } from '../installer/poll'
 import type { MinikubeCall } from './host'
-import { type AddOn, type Manifests, type MinikubeHost, primaryNode } from './host'
+import { type AddOn, type AddonObjects, type MinikubeHost, primaryNode } from './host'
 import { formatTable } from './table'
 
 const foregroundDeletion = {
@@ -20,7 +20,7 @@ const foregroundDeletion = {
   propagationPolicy: 'Foreground',
 }
 
-type Manifest = Manifests[number]
+type Manifest = AddonObjects[number]
 
 export function* addons(call: MinikubeCall): Task<number> {
   const { host, process, flags } = call

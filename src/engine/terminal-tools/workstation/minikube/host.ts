@@ -6,13 +6,13 @@ import type { LocalPorts } from '../../../userland/net/local-ports'
 import type { Process } from '../../../userland/shell/process'
 import type { InstallerCall, InstallerHost, NodeMachine } from '../installer/host'
 
-export type Manifests = readonly (readonly [ResourceRef, object])[]
+export type AddonObjects = readonly (readonly [ResourceRef, object])[]
 
 export interface AddOn {
   /** The objects of the add-on, in creation order. */
-  readonly manifests: Manifests
+  readonly manifests: AddonObjects
   /** The objects that `enable` creates only when the add-on's Deployment has a ready pod. */
-  readonly whenReady?: Manifests
+  readonly whenReady?: AddonObjects
   /** A line that `enable` prints at the end. */
   readonly note?: string
 }

@@ -8,7 +8,7 @@ import { type Gap, ignoredGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { reportGap, reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { type Command, type CommandTable, commandTree } from '../../cobra/command'
+import { type CobraCommand, type CommandTable, commandTree } from '../../cobra/command'
 import {
   type Cli,
   commandLineGap,
@@ -108,7 +108,7 @@ const profileCommands: CommandTable<MinikubeCall> = {
 const needRunningCluster = ['addons', 'docker-env', 'image', 'ip', 'service', 'ssh', 'tunnel']
 const needProfile = [...needRunningCluster, 'node', 'status', 'stop', 'update-context']
 
-const minikube: Cli<Command<MinikubeCall>> = {
+const minikube: Cli<CobraCommand<MinikubeCall>> = {
   root: commandTree('minikube', commands),
   globalFlags: defineUnreadFlags({ ignored: 'alsologtostderr' }),
   describeUnknownCommand: (word, { path, command }) =>

@@ -6,7 +6,7 @@ import { SERVICES } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
 import { keepRunning } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
-import type { ObjectList } from '../../kubectl/client'
+import type { KubectlList } from '../../kubectl/client'
 import { bodyOf } from '../../kubectl/failure'
 import { isMinikube, type MinikubeCall } from './host'
 import { selectNode } from './nodes'
@@ -25,7 +25,7 @@ export function* service(call: MinikubeCall): Task<number> {
   }
   const namespace = flags.get('namespace') ?? (isList ? undefined : 'default')
   const request = { method: 'GET', path: resourcePath(SERVICES, { namespace }) } as const
-  const { items } = bodyOf(yield* wait(host.server.send<ObjectList<Service>>(request)))
+  const { items } = bodyOf(yield* wait(host.server.send<KubectlList<Service>>(request)))
   const origin = `${flags.is('https') ? 'https' : 'http'}://${selectNode(host).ip}`
   if (isList) {
     yield* process.print(serviceTable(items, origin))

@@ -9,7 +9,7 @@ import { refusedGap } from '../../../std/gap'
 import type { LocalPortTarget } from '../../../userland/net/local-ports'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
-import type { ObjectList } from '../../kubectl/client'
+import type { KubectlList } from '../../kubectl/client'
 import { bodyOf } from '../../kubectl/failure'
 import { pollInterval } from '../installer/poll'
 import { isMinikube, type MinikubeCall, type MinikubeHost } from './host'
@@ -135,7 +135,7 @@ function* list<T extends KubeObject>(
     path: resourcePath(ref, {}),
     query: { resourceVersion: '0' },
   } as const
-  const response = yield* wait(host.server.send<ObjectList<T>>(request))
+  const response = yield* wait(host.server.send<KubectlList<T>>(request))
   return response.status === 200 ? bodyOf(response).items : undefined
 }
 

@@ -1,11 +1,11 @@
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { parseGoDuration } from '../../../std/go-duration'
-import type { HttpResponse, Network, NetworkResult } from '../../net/network'
+import type { HttpResponse, SocketNetwork, NetworkResult } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'
 import { runAndCapture } from '../servers/execute'
-import { formatDialError, GoFlags, type Routes, reportBindError, serveMux } from '../servers/go'
+import { formatDialError, GoFlags, type GoRoutes, reportBindError, serveMux } from '../servers/go'
 import { clientPort, jsonResponse, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 import { klogTime, plainTime } from '../servers/times'
@@ -76,7 +76,7 @@ function log(server: Server, text: string): void {
   server.printError(`I${klogTime(computer.now())} ${String(pid).padStart(7)} log.go:245] ${text}\n`)
 }
 
-function routesOf(server: Server): Routes {
+function routesOf(server: Server): GoRoutes {
   const { process } = server
   const { computer } = process
   let count = 0
@@ -226,7 +226,7 @@ function handleDial(
 }
 
 function dialOnce(
-  network: Network,
+  network: SocketNetwork,
   protocol: string,
   { host, port, request }: { host: string; port: number; request: string },
 ): Future<NetworkResult<string>> {

@@ -8,7 +8,7 @@ import { textOf } from '../../../std/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'
-import { GoFlags, type Routes, reportBindError, serveMux } from '../servers/go'
+import { GoFlags, type GoRoutes, reportBindError, serveMux } from '../servers/go'
 import { jsonResponse, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
@@ -208,7 +208,7 @@ export function* webhook(process: Process, args: readonly string[]): Task<number
 }
 
 /** Serves the routes over TLS, with the certificate from `--tls-cert-file`. */
-function* serveTls(process: Process, flags: GoFlags, port: number, routes: Routes): Task<number> {
+function* serveTls(process: Process, flags: GoFlags, port: number, routes: GoRoutes): Task<number> {
   const server = new Server(process)
   const handler = serveMux(routes)
   const file = process.files.read(flags.text('tls-cert-file'))

@@ -13,7 +13,7 @@ import { readConfigFiles } from '../servers/config-files'
 import { changeOwnerRecursively } from '../servers/data-files'
 import { replaceProcess } from '../servers/execute'
 import { libraries } from './libraries'
-import { Setup } from './setup'
+import { BitnamiSetup } from './setup'
 
 const daemonUser = { uid: 1001, gid: 0 }
 
@@ -35,7 +35,7 @@ export interface BitnamiApplication {
    * Prepares the files, and returns the server's command, or undefined after logging a failure.
    * Without a setup, the command is `name`.
    */
-  setUp?(setup: Setup): Task<readonly string[] | undefined>
+  setUp?(setup: BitnamiSetup): Task<readonly string[] | undefined>
 }
 
 /** Creates a directory in which the root group, and so every container user, can write. */
@@ -82,7 +82,7 @@ function runScript(application: BitnamiApplication): Program {
       changeOwnerRecursively(process.files, '/bitnami', daemonUser)
       return yield* replaceProcess(process, process.args, daemonUser)
     }
-    const setup = new Setup(process, name, prefixes)
+    const setup = new BitnamiSetup(process, name, prefixes)
     yield* setup.log('INFO', `Welcome to the Bitnami ${name} container`)
     yield* setup.log('INFO', `** Starting ${title} setup **`)
     const command = application.setUp ? yield* application.setUp(setup) : [name]

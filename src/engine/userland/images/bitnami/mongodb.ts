@@ -3,7 +3,7 @@
 import type { Task } from '../../../sim/task'
 import { lazyServer } from '../servers-module'
 import type { BitnamiApplication } from './application'
-import type { Setup } from './setup'
+import type { BitnamiSetup } from './setup'
 
 const dataDirectory = '/bitnami/mongodb/data/db'
 
@@ -20,7 +20,7 @@ export const mongodb: BitnamiApplication = {
   setUp,
 }
 
-function* setUp(setup: Setup): Task<readonly string[] | undefined> {
+function* setUp(setup: BitnamiSetup): Task<readonly string[] | undefined> {
   const { variables } = setup.process
   if (!(yield* setup.ensureDirectory(dataDirectory))) return undefined
   const [user, password] = [setup.get('ROOT_USER') || 'root', setup.get('ROOT_PASSWORD')]

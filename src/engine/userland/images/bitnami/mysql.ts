@@ -7,7 +7,7 @@ import type { MysqlProduct } from '../mysql/server'
 import { simulateWork } from '../servers/server'
 import { lazyServer, serversModule } from '../servers-module'
 import type { BitnamiApplication } from './application'
-import type { Setup } from './setup'
+import type { BitnamiSetup } from './setup'
 
 export function mysql(title: MysqlProduct['name'], version: string): BitnamiApplication {
   const name = title.toLowerCase()
@@ -34,7 +34,7 @@ export function mysql(title: MysqlProduct['name'], version: string): BitnamiAppl
 }
 
 function* setUp(
-  setup: Setup,
+  setup: BitnamiSetup,
   product: Required<MysqlProduct>,
 ): Task<readonly string[] | undefined> {
   const { process } = setup

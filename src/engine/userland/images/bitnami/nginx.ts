@@ -4,7 +4,7 @@ import { newLink } from '../../files/node'
 import { nginxFiles } from '../nginx/files'
 import { nginxOf } from '../nginx/nginx'
 import { type BitnamiApplication, groupDirectory } from './application'
-import type { Setup } from './setup'
+import type { BitnamiSetup } from './setup'
 
 const home = '/opt/bitnami/nginx'
 const configPath = `${home}/conf/nginx.conf`
@@ -41,7 +41,7 @@ const serverBlock = (settings: string) => `    server {
     }
 `
 
-function* setUp(setup: Setup): Task<readonly string[] | undefined> {
+function* setUp(setup: BitnamiSetup): Task<readonly string[] | undefined> {
   const { files } = setup.process
   const http = `listen ${setup.get('HTTP_PORT_NUMBER') || 8080};`
   const https = `listen ${setup.get('HTTPS_PORT_NUMBER') || 8443} ssl;

@@ -5,7 +5,7 @@ import { socketIn } from '../postgres/socket'
 import { simulateWork } from '../servers/server'
 import { lazyServer, serversModule } from '../servers-module'
 import type { BitnamiApplication } from './application'
-import type { Setup } from './setup'
+import type { BitnamiSetup } from './setup'
 
 export function postgresql(version: string): BitnamiApplication {
   // Bitnami's tags add a third number to PostgreSQL's version.
@@ -30,7 +30,7 @@ export function postgresql(version: string): BitnamiApplication {
   }
 }
 
-function* setUp(setup: Setup): Task<readonly string[] | undefined> {
+function* setUp(setup: BitnamiSetup): Task<readonly string[] | undefined> {
   const { files, variables } = setup.process
   const volume = setup.get('VOLUME_DIR') || '/bitnami/postgresql'
   const directory = setup.get('DATA_DIR') || variables.get('PGDATA') || `${volume}/data`

@@ -3,7 +3,7 @@
 import type { Task } from '../../../sim/task'
 import { lazyServer } from '../servers-module'
 import { type BitnamiApplication, groupDirectory } from './application'
-import type { Setup } from './setup'
+import type { BitnamiSetup } from './setup'
 
 const dataDirectory = '/bitnami/redis/data'
 
@@ -22,7 +22,7 @@ export function redis(version: string): BitnamiApplication {
   }
 }
 
-function* setUp(setup: Setup): Task<readonly string[] | undefined> {
+function* setUp(setup: BitnamiSetup): Task<readonly string[] | undefined> {
   if (!(yield* setup.checkPassword('PASSWORD'))) return undefined
   if (!(yield* setup.ensureDirectory(dataDirectory))) return undefined
   const isReplica = /^(slave|replica)$/.test(setup.get('REPLICATION_MODE'))

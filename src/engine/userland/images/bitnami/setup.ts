@@ -13,7 +13,7 @@ import { type InitSession, listInitScripts, runInitScript } from '../sql/init-sc
 const serviceVariable = /_SERVICE_(HOST|PORT)|_PORT$|_PORT_\d+_/
 const offValue = /^(no|false|off|0|)$/i
 
-export class Setup {
+export class BitnamiSetup {
   readonly process: Process
   readonly #name: string
   readonly #prefixes: readonly string[]

@@ -6,7 +6,7 @@ import { type Server, simulateStartup } from '../servers/server'
 import { accessTime } from '../servers/times'
 
 /** Handles one path. It may respond later, or never. */
-export type View = (respond: (html: string, status?: number) => void) => void
+export type FlaskView = (respond: (html: string, status?: number) => void) => void
 
 export const flaskPort = 8080
 
@@ -16,14 +16,14 @@ export const errorPage = (status: number, title: string): string =>
 /** Serves views by path. Like any Python program, it ignores SIGTERM as PID 1. */
 export function* serveFlask(
   server: Server,
-  views: { readonly [path: string]: View },
+  views: { readonly [path: string]: FlaskView },
   notFoundPage: string = errorPage(404, 'Not Found'),
 ): Task<number> {
   const { process } = server
   yield* simulateStartup(process, 18, 400)
   const http = (request: HttpRequest, from: string) => {
     const response = new Future<HttpResponse>()
-    const view: View = views[pathOf(request)] ?? ((respond) => respond(notFoundPage, 404))
+    const view: FlaskView = views[pathOf(request)] ?? ((respond) => respond(notFoundPage, 404))
     view((html, status = 200) => {
       const time = accessTime(process.computer.now()).slice(0, 20).replace(':', ' ')
       server.printError(

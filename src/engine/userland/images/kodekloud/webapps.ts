@@ -5,7 +5,7 @@ import { Options, parseOptionsInto } from '../../shell/getopt'
 import type { Process } from '../../shell/process'
 import { queryMysql } from '../mysql/connector'
 import { Server } from '../servers/server'
-import { errorPage, serveFlask, type View } from './flask'
+import { errorPage, serveFlask, type FlaskView } from './flask'
 
 export const colorCodes: ReadonlyMap<string, string> = new Map([
   ['red', '#e74c3c'],
@@ -79,7 +79,7 @@ export function* delayedStart(process: Process): Task<number> {
   const message = (text: string) => `Message from ${computer.hostname} : ${text}`
   let isFrozen = false
   const view =
-    (html: string): View =>
+    (html: string): FlaskView =>
     (respond) =>
       isFrozen ? respond(errorPage(500, 'Internal Server Error'), 500) : respond(html)
   return yield* serveFlask(server, {
@@ -117,7 +117,7 @@ export function ecommerce(process: Process): Task<number> {
     errorPicture,
   ]
   const pageOf = (name: string) => page(color, `<img src="${name}" alt="${name}">`)
-  const home: View = (respond) => respond(pageOf(picture))
+  const home: FlaskView = (respond) => respond(pageOf(picture))
   return serveFlask(new Server(process), { '/': home }, pageOf(errorPicture))
 }
 

@@ -2,7 +2,7 @@
 import type { Process } from '../../shell/process'
 
 type Value = string | number | undefined
-export type Operand = (process: Process) => Value
+export type ConditionOperand = (process: Process) => Value
 export type Condition = (process: Process) => boolean
 
 /**
@@ -11,8 +11,8 @@ export type Condition = (process: Process) => boolean
  */
 export function parseOperand(
   text: string,
-  names: ReadonlyMap<string, Operand>,
-): Operand | undefined {
+  names: ReadonlyMap<string, ConditionOperand>,
+): ConditionOperand | undefined {
   const [, dividend, divisor] = /^([^%]+)% *([1-9]\d*)$/.exec(text) ?? []
   const numeric = dividend?.trim() ?? /^int\((.+)\)$/.exec(text)?.[1]
   if (numeric !== undefined) {
@@ -38,7 +38,7 @@ const comparisons: { readonly [operator: string]: (a: Value, b: Value) => boolea
 /** Parses a comparison of two operands. Undefined for any other expression. */
 export function parseCondition(
   text: string,
-  names: ReadonlyMap<string, Operand>,
+  names: ReadonlyMap<string, ConditionOperand>,
 ): Condition | undefined {
   const [leftText = '', operator = '', rightText = '', ...more] = text.split(/([=!<>]=|[<>])/)
   const compare = comparisons[operator]

@@ -4,7 +4,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { spinForever } from '../../shell/cpu/spin'
 import type { Process } from '../../shell/process'
-import { type Condition, type Operand, parseCondition, parseOperand } from './conditions'
+import { type Condition, type ConditionOperand, parseCondition, parseOperand } from './conditions'
 
 type Language = 'python' | 'node' | 'ruby' | 'php' | 'perl'
 
@@ -45,7 +45,7 @@ export function parseSimpleScript(
     .map((line) => line.replace(/\s+(#|\/\/)\s.*$/, '').trimEnd())
     .filter((line) => line.trim() !== '' && !/^\s*(#|\/\/|<\?php|\?>)/.test(line))
   const steps: Statement[] = []
-  const names = new Map<string, Operand>()
+  const names = new Map<string, ConditionOperand>()
   for (let i = 0; i < lines.length && i < statementsMax; i++) {
     const line = lines[i] as string
     if (emptyLoop.test(line)) return [...steps, { kind: 'forever', steps: [] }]
@@ -70,7 +70,7 @@ export function parseSimpleScript(
  * Adds an unindented assignment to `names`, or an `if`, `elif` or `else` line to `steps`. Returns
  * false for any other line.
  */
-function addPythonLine(line: string, steps: Statement[], names: Map<string, Operand>): boolean {
+function addPythonLine(line: string, steps: Statement[], names: Map<string, ConditionOperand>): boolean {
   const [, name, value = ''] = /^(\w+) *= *(.+)$/.exec(line) ?? []
   const operand = name && parseOperand(value, names)
   if (name && operand) names.set(name, operand)

@@ -6,8 +6,8 @@ import { parseUrl } from '../../net/url'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { GoFlags } from '../servers/go'
-import { Counts, Latencies } from './latencies'
-import { fail, type Load, limitWorkers, type Result, sendLoad } from './sender'
+import { Histogram, Latencies } from './latencies'
+import { fail, type Load, limitWorkers, type LoadResult, sendLoad } from './sender'
 
 const switches = `a allow-initial-errors calc-qps compression curl grpc h2 http1.0 https-insecure jitter k keepalive log-errors logger-force-color logger-no-color nocatchup ping quiet stdclient uniform`
 const silentFlags = /^([acnktH]|qps|timeout|keepalive|allow-initial-.*|quiet|log.*|uniform|jitter)$/
@@ -17,8 +17,8 @@ const commandGap = (name: string) =>
     `fortio ${name}`,
     "Kubarium simulates only fortio's commands load and server.",
   )
-const codeOf = ({ reply }: Result) => (reply.ok ? reply.value.status : -1)
-const isFailure = (result: Result) => !/^(2..|418)$/.test(`${codeOf(result)}`)
+const codeOf = ({ reply }: LoadResult) => (reply.ok ? reply.value.status : -1)
+const isFailure = (result: LoadResult) => !/^(2..|418)$/.test(`${codeOf(result)}`)
 const round = (value: number, digits: number) => Number((value || 0).toPrecision(digits))
 
 /** The command `fortio load`. */
@@ -49,14 +49,14 @@ export function* fortio(process: Process): Task<number> {
   const keepsConnections = flags.boolean('keepalive', true)
   const request = { method: 'GET', headers, body: '' }
   const load = { url, request, workers, keepsConnections, timeout, isGo: true }
-  const warmups: Result[] = []
+  const warmups: LoadResult[] = []
   const once: Load['dueAt'] = (sentCount) => (sentCount > 0 || n ? undefined : 0)
   yield* sendLoad(process, { ...load, dueAt: once, onResult: (result) => warmups.push(result) })
   const failed = !flags.boolean('allow-initial-errors') && warmups.find(isFailure)
   if (failed)
     return yield* fail(process, `Aborting because of error ${codeOf(failed)} for ${url.text}`)
   const times = new Latencies()
-  const codes = new Counts<number>()
+  const codes = new Histogram<number>()
   const dueAt: Load['dueAt'] = (sentCount, _, worker) =>
     sentCount < callsEach + (worker === 0 ? n % workers : 0) ? sentCount * interval : undefined
   const onResult: Load['onResult'] = (result, latency) => {

@@ -7,7 +7,7 @@ import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { printGap } from '../servers/gaps'
 import { formatDialError, GoFlags } from '../servers/go'
-import { Counts, Latencies } from './latencies'
+import { Histogram, Latencies } from './latencies'
 import { fail, type Load, limitWorkers, sendLoad } from './sender'
 
 const switches = 'disable-keepalive disable-compression disable-redirects h2'
@@ -35,8 +35,8 @@ export function* hey(process: Process): Task<number> {
   const headers = ['User-Agent: hey/0.0.1', type, ...flags.all('H'), ...host]
   const method = flags.text('m', 'GET').toUpperCase()
   const times = new Latencies()
-  const statuses = new Counts<number>()
-  const errors = new Counts<string>()
+  const statuses = new Histogram<number>()
+  const errors = new Histogram<string>()
   let bytes = 0
   const onResult: Load['onResult'] = ({ reply, address = url.host }, latency) => {
     if (reply.ok) {

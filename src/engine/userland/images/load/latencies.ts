@@ -2,7 +2,7 @@
 const exactValuesMax = 10_000
 
 /** Counts how often each value occurs. */
-export class Counts<T> {
+export class Histogram<T> {
   count = 0
   protected readonly counts = new Map<T, number>()
 
@@ -17,7 +17,7 @@ export class Counts<T> {
 }
 
 /** The distribution of a load test's response times, in the caller's unit. */
-export class Latencies extends Counts<number> {
+export class Latencies extends Histogram<number> {
   override record(time: number): void {
     super.record(this.counts.size < exactValuesMax ? time : Number(time.toPrecision(3)))
   }

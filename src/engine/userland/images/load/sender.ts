@@ -1,7 +1,7 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import { ignoredGap } from '../../../std/gap'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 import { type HttpResponse, headerOf, type NetworkResult } from '../../net/network'
 import { parseHeaders } from '../../net/raw-http'
 import { hostHeader, type ParsedUrl } from '../../net/url'
@@ -22,9 +22,9 @@ const rateGap = ignoredGap(
   `kubarium: slowing down to a container's limit of ${rateMax} requests a second.\n`,
 )
 
-export interface Result {
+export interface LoadResult {
   readonly reply: NetworkResult<HttpResponse>
-  readonly connection: Connection
+  readonly connection: TcpConnection
   /** Undefined if the lookup failed. */
   readonly address: string | undefined
 }
@@ -44,7 +44,7 @@ export interface Load {
   readonly ended?: Future<unknown>
   /** Returns when a worker sends its next request. Undefined if it has sent its last. */
   dueAt(sentCount: number, lastSentAt: Micros, worker: number): Micros | undefined
-  onResult(result: Result, latency: Micros): void
+  onResult(result: LoadResult, latency: Micros): void
 }
 
 export function* fail({ errors }: Process, text: string, code = 1): Task<number> {
@@ -73,7 +73,7 @@ function reserveToken(computer: Computer): Micros {
 }
 
 /** Sends a worker's request, on the connection of its previous one if that is still open. */
-function* send(process: Process, load: Load, previous?: Result): Task<Result> {
+function* send(process: Process, load: Load, previous?: LoadResult): Task<LoadResult> {
   const { computer, pid } = process
   const { url, request } = load
   const timeout = Math.min(Math.ceil(load.timeout || timeoutMax), timeoutMax)
@@ -86,7 +86,7 @@ function* send(process: Process, load: Load, previous?: Result): Task<Result> {
   const lines = [`Host: ${hostHeader(url)}`, ...length, ...request.headers].join('\n')
   const tls = url.scheme === 'https' && { tls: url.host }
   const http = { ...request, path: url.path, headers: parseHeaders(lines), connection, ...tls }
-  let reply: Result['reply'] | undefined = found?.ok === false ? found : undefined
+  let reply: LoadResult['reply'] | undefined = found?.ok === false ? found : undefined
   reply ??= yield* wait(computer.network.http(address ?? '', url.port, http, timeout))
   if (reply.ok && tls && !reply.value.certificate) reply = { ok: false, fault: 'reset' }
   const isReusable = reply.ok && headerOf(reply.value, 'connection') !== 'close'
@@ -109,7 +109,7 @@ export function* sendLoad(process: Process, load: Load): Task<Micros> {
     isStopping = true
     if (openCount === 0) ended.resolve(undefined)
   }
-  function* work(worker: number, result?: Result): Task<void> {
+  function* work(worker: number, result?: LoadResult): Task<void> {
     for (let sentCount = 0, lastSentAt = 0; !isStopping && !ended.done; sentCount++) {
       const dueAt = load.dueAt(sentCount, lastSentAt, worker)
       if (dueAt === undefined) break

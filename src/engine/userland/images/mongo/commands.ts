@@ -1,18 +1,18 @@
 // The subset of `mongosh` commands that the simulated MongoDB server evaluates.
-import { applyUpdate, type Document, type Json, matches, parseShellValues } from './documents'
+import { applyUpdate, type Document, type MongoJson, matches, parseShellValues } from './documents'
 
-export type Databases = { [name: string]: { [collection: string]: Document[] } }
+export type MongoDatabases = { [name: string]: { [collection: string]: Document[] } }
 
 /** The result of a mongosh command: a value to format, a string to print verbatim, or an error.
  * `isUnknown` marks JavaScript that isn't simulated. */
 export type MongoResult =
-  | { readonly value: Json }
+  | { readonly value: MongoJson }
   | { readonly text: string }
   | { readonly error: string }
   | { readonly isUnknown: true }
 
 export interface MongoContext {
-  readonly databases: Databases
+  readonly databases: MongoDatabases
   database: string
   /** Generates an ObjectId: 24 hexadecimal digits. */
   readonly newId: () => string
@@ -25,7 +25,7 @@ export interface MongoContext {
 /** Returns the version that a server reports. `major` is undefined outside the official image. */
 export const serverVersion = (major?: number) => (major === 7 ? '7.0.40' : '8.0.15')
 
-const valueResult = (json: Json): MongoResult => ({ value: json })
+const valueResult = (json: MongoJson): MongoResult => ({ value: json })
 const unknownResult: MongoResult = { isUnknown: true }
 /** The number of documents that mongosh prints for a `find` without a limit. */
 const defaultBatchSize = 20
@@ -96,7 +96,7 @@ function fieldOf(result: MongoResult, field: string): MongoResult {
   if (!('value' in result)) return result
   const value = Object.entries(result.value ?? {}).find(([name]) => name === field)?.[1]
   if (typeof value === 'string') return { text: `${value}\n` }
-  return value === undefined ? unknownResult : valueResult(value as Json)
+  return value === undefined ? unknownResult : valueResult(value as MongoJson)
 }
 
 const helloReply: Document = { isWritablePrimary: true, ismaster: true, readOnly: false, ok: 1 }
@@ -142,7 +142,7 @@ function collectionOf({ databases, database }: MongoContext, name: string): Docu
 function runCollectionMethod(context: MongoContext, call: RegExpExecArray): MongoResult {
   const [, quoted, plain, indexed, verb = '', argText = '', chain = ''] = call
   const name = quoted ?? plain ?? indexed ?? ''
-  let args: readonly Json[]
+  let args: readonly MongoJson[]
   try {
     args = parseShellValues(argText)
   } catch {

@@ -1,14 +1,14 @@
 // MongoDB documents: parsing and formatting in mongosh syntax, query matching and update operators.
 
-export type Json =
-  string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json }
-export type Document = { readonly [key: string]: Json }
+export type MongoJson =
+  string | number | boolean | null | readonly MongoJson[] | { readonly [key: string]: MongoJson }
+export type Document = { readonly [key: string]: MongoJson }
 
 /**
  * Parses comma-separated mongosh literals such as `{ name: 'a', n: 1 }`, in which quotes are
  * optional. Throws a `SyntaxError` for invalid input.
  */
-export function parseShellValues(text: string): readonly Json[] {
+export function parseShellValues(text: string): readonly MongoJson[] {
   let position = 0
   const skipWhitespace = () => {
     while (/\s/.test(text[position] ?? '')) position++
@@ -31,10 +31,10 @@ export function parseShellValues(text: string): readonly Json[] {
     position += found[0].length
     return found[1] ?? found[2] ?? (found[3] as string)
   }
-  const parseValue = (): Json => {
+  const parseValue = (): MongoJson => {
     skipWhitespace()
     if (take('{')) {
-      const entries: [string, Json][] = []
+      const entries: [string, MongoJson][] = []
       while (!take('}')) {
         const key = parseToken()
         if (!take(':')) fail()
@@ -47,7 +47,7 @@ export function parseShellValues(text: string): readonly Json[] {
       return Object.fromEntries(entries)
     }
     if (take('[')) {
-      const items: Json[] = []
+      const items: MongoJson[] = []
       while (!take(']')) {
         items.push(parseValue())
         if (!take(',')) {
@@ -72,7 +72,7 @@ export function parseShellValues(text: string): readonly Json[] {
     if (found === 'null') return null
     return Number.isNaN(Number(found)) ? found : Number(found)
   }
-  const values: Json[] = []
+  const values: MongoJson[] = []
   for (skipWhitespace(); position < text.length; skipWhitespace()) {
     values.push(parseValue())
     if (!take(',')) break
@@ -81,7 +81,7 @@ export function parseShellValues(text: string): readonly Json[] {
 }
 
 /** Formats a value as mongosh prints it, on several lines if it is long. */
-export function formatShellValue(value: Json, indent = ''): string {
+export function formatShellValue(value: MongoJson, indent = ''): string {
   if (typeof value === 'string') {
     return /^[0-9a-f]{24}$/.test(value)
       ? `ObjectId('${value}')`
@@ -91,7 +91,7 @@ export function formatShellValue(value: Json, indent = ''): string {
   const inner = `${indent}  `
   const isList = Array.isArray(value)
   const parts = isList
-    ? (value as readonly Json[]).map((item) => formatShellValue(item, inner))
+    ? (value as readonly MongoJson[]).map((item) => formatShellValue(item, inner))
     : Object.entries(value).map(
         ([key, item]) =>
           `${/^[\w$]+$/.test(key) ? key : `'${key}'`}: ${formatShellValue(item, inner)}`,
@@ -105,20 +105,20 @@ export function formatShellValue(value: Json, indent = ''): string {
 }
 
 const queryOperators: {
-  readonly [operator: string]: (value: Json | undefined, operand: Json) => boolean
+  readonly [operator: string]: (value: MongoJson | undefined, operand: MongoJson) => boolean
 } = {
   $eq: (value, operand) => JSON.stringify(value) === JSON.stringify(operand),
   $exists: (value, operand) => (value !== undefined) === operand,
   $gt: (value, operand) => value !== undefined && (value as number) > (operand as number),
   $gte: (value, operand) => value !== undefined && (value as number) >= (operand as number),
-  $in: (value, operand) => (operand as readonly Json[]).some((item) => item === value),
+  $in: (value, operand) => (operand as readonly MongoJson[]).some((item) => item === value),
   $lt: (value, operand) => value !== undefined && (value as number) < (operand as number),
   $lte: (value, operand) => value !== undefined && (value as number) <= (operand as number),
   $ne: (value, operand) => value !== operand,
 }
 
-function valueAtPath(document: Document, path: string): Json | undefined {
-  let value: Json | undefined = document
+function valueAtPath(document: Document, path: string): MongoJson | undefined {
+  let value: MongoJson | undefined = document
   for (const step of path.split('.')) value = (value as Document | undefined)?.[step]
   return value
 }
@@ -147,10 +147,10 @@ export function applyUpdate(document: Document, update: Document): Document {
     $unset = {},
     $push = {},
   } = update as { readonly [key: string]: Document }
-  const result: { [key: string]: Json } = { ...document, ...$set }
+  const result: { [key: string]: MongoJson } = { ...document, ...$set }
   for (const [key, by] of Object.entries($inc)) result[key] = Number(result[key] ?? 0) + Number(by)
   for (const key of Object.keys($unset)) delete result[key]
   for (const [key, item] of Object.entries($push))
-    result[key] = [...((result[key] as readonly Json[] | undefined) ?? []), item]
+    result[key] = [...((result[key] as readonly MongoJson[] | undefined) ?? []), item]
   return result
 }

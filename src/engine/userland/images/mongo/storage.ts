@@ -4,10 +4,10 @@ import type { Process } from '../../shell/process'
 import { readText, replaceFile, tryDecode, tryLock } from '../servers/data-files'
 import { readEnvOrFile } from '../servers/secret'
 import { hashPassword } from '../sql/accounts'
-import type { Databases } from './commands'
+import type { MongoDatabases } from './commands'
 
 interface Contents {
-  readonly databases: Databases
+  readonly databases: MongoDatabases
   /** The user that the first start created. Undefined if the environment named none. */
   readonly root?: { readonly user: string; readonly hash: string }
   /** Whether a script may have created more users. Their names and passwords are unknown. */
@@ -33,7 +33,7 @@ export class MongoStorage {
     this.#directory = directory
   }
 
-  get databases(): Databases {
+  get databases(): MongoDatabases {
     return this.#contents.databases
   }
 

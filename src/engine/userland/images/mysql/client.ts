@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { type Errno, errorNumber, errorText, type FileResult } from '../../files/errno'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 import type { Options } from '../../shell/getopt'
 import { parseKnownOptions } from '../../shell/options'
 import type { Process } from '../../shell/process'
@@ -9,12 +9,12 @@ import { readAll } from '../../shell/streams'
 import { lastValueOf } from '../servers/config-files'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
-import { type Endpoint, findEndpoint } from '../servers/unix-socket'
+import { type HostAndPort, findEndpoint } from '../servers/unix-socket'
 import type { SqlErrorReason } from '../sql/error'
 import { type SqlRequest, type SqlResponse, timeoutOf } from '../sql/server'
 import { mysqlTable } from '../sql/table-text'
-import type { Result } from '../sql/tables'
-import type { Value } from '../sql/values'
+import type { SqlResult } from '../sql/tables'
+import type { SqlValue } from '../sql/values'
 import { clientSocketOf, readOptions } from './option-files'
 
 interface ClientOptions {
@@ -123,7 +123,7 @@ class MysqlClient {
   readonly #process: Process
   readonly #options: ClientOptions
   /** Undefined before the login, and after a failure. */
-  #server: { readonly connection: Connection; readonly target: FileResult<Endpoint> } | undefined
+  #server: { readonly connection: TcpConnection; readonly target: FileResult<HostAndPort> } | undefined
 
   constructor(process: Process, options: ClientOptions) {
     this.#process = process
@@ -215,7 +215,7 @@ class MysqlClient {
     }
   }
 
-  *#printResult({ tag, changed, columns, rows = [] }: Result): Task<void> {
+  *#printResult({ tag, changed, columns, rows = [] }: SqlResult): Task<void> {
     const { omitsColumnNames, forcesTable, isSilent } = this.#options
     const isInteractive = !isSilent && this.#options.sql === undefined
     const time = ' (0.00 sec)\n\n'
@@ -248,7 +248,7 @@ class MysqlClient {
   }
 }
 
-function formatCell(value: Value): string {
+function formatCell(value: SqlValue): string {
   if (typeof value === 'boolean') return value ? '1' : '0'
   return value === null ? 'NULL' : String(value)
 }

@@ -1,7 +1,7 @@
 // MySQL's option files, and the path of the socket, which the server and its clients read from them.
 import type { Process } from '../../shell/process'
 import { lastValueOf, readConfigFiles, settingsIn } from '../servers/config-files'
-import { flagsOf, type GivenOption } from '../servers/option-support'
+import { flagsOf, type ServerOption } from '../servers/option-support'
 
 /** The option files of the official images and of Bitnami's, and the directories with them. */
 export const configPaths = [
@@ -24,7 +24,7 @@ const groupHeaders = {
 export function readOptions(
   { files }: Process,
   side: keyof typeof groupHeaders,
-): readonly GivenOption[] {
+): readonly ServerOption[] {
   const groups = readConfigFiles(files, configPaths).flatMap((file) =>
     file.text.split(/^[ \t]*(?=\[)/m).map((text) => ({ ...file, text })),
   )

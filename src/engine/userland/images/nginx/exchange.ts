@@ -2,7 +2,7 @@ import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { type Errno, errorNumber, errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
-import type { HttpRequest, HttpResponse, Network } from '../../net/network'
+import type { HttpRequest, HttpResponse, SocketNetwork } from '../../net/network'
 import { queryOf } from '../servers/http'
 import { accessTime, isoTime } from '../servers/times'
 import type { KeepaliveCache } from './keepalive'
@@ -19,7 +19,7 @@ export interface NginxWorker {
   readonly pid: number
   /** The files, with the permissions of the `user` directive. A reload replaces them. */
   files: UserFiles
-  readonly network: Network
+  readonly network: SocketNetwork
   now(): Micros
   logError(text: string, level: LogLevel): void
   /** The round-robin counter of each upstream, keyed by the upstream's name. */

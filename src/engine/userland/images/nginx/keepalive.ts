@@ -1,6 +1,6 @@
 // nginx's `ngx_http_upstream_keepalive_module`: the idle connections to an upstream's servers.
 import { type Micros, seconds } from '../../../sim/time'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 
 /** The default of an upstream's `keepalive_timeout`. */
 const idleTimeout = seconds(60)
@@ -9,7 +9,7 @@ export const keepaliveRequestsMax = 1_000
 
 interface Entry {
   readonly server: string
-  readonly connection: Connection
+  readonly connection: TcpConnection
   readonly idleSince: Micros
 }
 
@@ -18,7 +18,7 @@ export class KeepaliveCache {
   #entries: Entry[] = []
 
   /** Removes and returns the latest idle connection to a server. Undefined if there is none. */
-  take(server: string, now: Micros): Connection | undefined {
+  take(server: string, now: Micros): TcpConnection | undefined {
     for (const { connection, idleSince } of this.#entries) {
       if (now - idleSince >= idleTimeout) connection.close()
     }

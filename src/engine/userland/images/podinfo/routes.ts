@@ -5,7 +5,7 @@ import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
 import { refusedGap } from '../../../std/gap'
 import type { HttpRequest, HttpResponse } from '../../net/network'
-import type { Routes } from '../servers/go'
+import type { GoRoutes } from '../servers/go'
 import { goNotFound, textResponse } from '../servers/http'
 import type { Server } from '../servers/server'
 import { isoTime } from '../servers/times'
@@ -32,21 +32,21 @@ function json(value: unknown, status = 200): HttpResponse {
 
 const titleCase = (name: string) => name.replace(/(^|-)[a-z]/g, (text) => text.toUpperCase())
 
-export function podinfoRoutes(podinfo: Podinfo): Routes {
+export function podinfoRoutes(podinfo: Podinfo): GoRoutes {
   const { server, version, color, message } = podinfo
   const { computer, variables } = server.process
   const { hostname } = computer
   const info = () => json({ hostname, version, color, message, goos: 'linux', goarch: 'amd64' })
   const health = (isUp: boolean) => (isUp ? json({ status: 'OK' }) : textResponse('', 503))
-  const echo: Routes[string] = ({ request }) => ({ status: 202, body: request.body })
+  const echo: GoRoutes[string] = ({ request }) => ({ status: 202, body: request.body })
   const setReady =
-    (isReady: boolean): Routes[string] =>
+    (isReady: boolean): GoRoutes[string] =>
     ({ request }) => {
       if (request.method !== 'POST') return textResponse('', 405)
       podinfo.isReady = isReady
       return textResponse('', 202)
     }
-  const unsimulated: Routes[string] = ({ path }) =>
+  const unsimulated: GoRoutes[string] = ({ path }) =>
     textResponse(`# ${computer.recordGap(refusedGap('operand', `podinfo's ${path}`))}\n`)
   return {
     ...Object.fromEntries(unsimulatedPaths.split(/\s+/).map((path) => [path, unsimulated])),

@@ -4,7 +4,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { guessedGap, ignoredGap, refusedGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 import {
   type OptionTable,
   parseKnownOptions,
@@ -20,13 +20,13 @@ import { abortedError } from '../sql/error'
 import { translateMetaCommands } from '../sql/meta-commands'
 import { type SqlRequest, type SqlResponse, timeoutOf } from '../sql/server'
 import { psqlTable } from '../sql/table-text'
-import type { Result } from '../sql/tables'
-import type { Value } from '../sql/values'
+import type { SqlResult } from '../sql/tables'
+import type { SqlValue } from '../sql/values'
 import { formatError } from './error-text'
 import { defaultSocketDirectoryOf, socketOf } from './socket'
 
 type Query = Pick<SqlRequest, 'sql' | 'isOneQuery'>
-type Listing = { readonly columns: readonly string[]; readonly rows: readonly (readonly Value[])[] }
+type Listing = { readonly columns: readonly string[]; readonly rows: readonly (readonly SqlValue[])[] }
 
 /** Matches the real psql's meta-commands, apart from some that are simulated. */
 const otherMetaCommands =
@@ -183,7 +183,7 @@ class Psql {
   readonly #process: Process
   readonly #options: PsqlOptions
   /** Undefined until the first login. */
-  #server: { readonly connection: Connection; readonly address: string } | undefined
+  #server: { readonly connection: TcpConnection; readonly address: string } | undefined
   #transaction: TransactionStatus
 
   constructor(process: Process, options: PsqlOptions) {
@@ -244,7 +244,7 @@ class Psql {
     }
   }
 
-  #send(connection: Connection, address: string, query: Query) {
+  #send(connection: TcpConnection, address: string, query: Query) {
     const { host, port, user, database, password } = this.#options
     const { declared, network } = this.#process.computer
     const isSocket = host.startsWith('/')
@@ -356,7 +356,7 @@ class Psql {
     return code
   }
 
-  *#printResult({ tag, columns, rows = [], notice, warning }: Result): Task<void> {
+  *#printResult({ tag, columns, rows = [], notice, warning }: SqlResult): Task<void> {
     const { isTuplesOnly, isUnaligned, isExpanded, isQuiet } = this.#options
     if (warning) yield* this.#process.errors.write(`WARNING:  ${warning}\n`)
     if (notice) yield* this.#process.errors.write(`NOTICE:  ${notice}\n`)
@@ -503,7 +503,7 @@ class Psql {
   #withDetails(
     command: string,
     { columns, rows }: Listing,
-    details: { [name: string]: Value },
+    details: { [name: string]: SqlValue },
   ): Listing {
     if (details.Size)
       this.#process.computer.recordGap(
@@ -531,7 +531,7 @@ class Psql {
         null,
         nullable === 'NO' ? 'not null' : null,
         defaultValue ?? null,
-      ] as Value[]
+      ] as SqlValue[]
     })
     const columns = ['Column', 'Type', 'Collation', 'Nullable', 'Default']
     const table = psqlTable(
@@ -546,7 +546,7 @@ class Psql {
   }
 }
 
-function formatCell(value: Value): string {
+function formatCell(value: SqlValue): string {
   if (typeof value === 'boolean') return value ? 't' : 'f'
   return value === null ? '' : String(value)
 }

@@ -10,7 +10,7 @@ import type { Process } from '../../shell/process'
 import { lastValueOf, readConfigFiles, settingsIn } from '../servers/config-files'
 import {
   flagsOf,
-  type GivenOption,
+  type ServerOption,
   postgresFileSupport,
   postgresSupport,
   unsimulatedNames,
@@ -47,7 +47,7 @@ const secondsPerUnit: { readonly [unit: string]: number } = { min: 60, h: 3_600 
 type Limits = Readonly<typeof defaults>
 
 /** Returns the flags on a command line, with `-c name=value` and `--name=value` as settings. */
-function settingsOf(args: readonly string[]): readonly GivenOption[] {
+function settingsOf(args: readonly string[]): readonly ServerOption[] {
   const words = args.map((arg, i) => (args[i - 1] === '-c' ? `--${arg}` : arg))
   return flagsOf(words.filter((word) => word !== '-c')).map(([name = '', ...values]) => [
     name.replace(/^--/, ''),
@@ -55,7 +55,7 @@ function settingsOf(args: readonly string[]): readonly GivenOption[] {
   ])
 }
 
-function readFileSettings(process: Process): readonly GivenOption[] {
+function readFileSettings(process: Process): readonly ServerOption[] {
   const directory = dataDirectoryOf(process)
   const main = lastValueOf(settingsOf(process.args), 'config_file')
   const paths = [main ?? `${directory}/postgresql.conf`, `${directory}/postgresql.auto.conf`]
@@ -161,7 +161,7 @@ export function* postgres(process: Process): Task<number> {
   return yield* server.run()
 }
 
-const readSettings = (process: Process): readonly GivenOption[] => [
+const readSettings = (process: Process): readonly ServerOption[] => [
   ...readFileSettings(process),
   ...settingsOf(process.args),
 ]

@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../../../sim/time'
 import { errorText } from '../../files/errno'
 import { spinForever } from '../../shell/cpu/spin'
 import { keepRunning, type Process, type Program } from '../../shell/process'
-import type { RunningProcess } from '../../shell/running-process'
+import type { UnixProcess } from '../../shell/running-process'
 
 /** How long a worker takes to fill its memory. */
 const allocationTime: Micros = seconds(0.5)
@@ -51,7 +51,7 @@ export interface Worker {
 }
 
 /** Starts a worker as a child process. Undefined if the process limit is reached. */
-export function startWorker(process: Process, worker: Worker): RunningProcess | undefined {
+export function startWorker(process: Process, worker: Worker): UnixProcess | undefined {
   const { computer, pid: parent, variables, files, input, output, errors, terminal } = process
   const group = computer.processes.find(parent)?.group
   const inherited = { variables, files, input, output, errors, terminal, parent, group }
@@ -66,7 +66,7 @@ export function* runWorkers(
   process: Process,
   workers: readonly Worker[],
   timeout: Micros | undefined,
-): Task<RunningProcess | 'timeout' | 'fork'> {
+): Task<UnixProcess | 'timeout' | 'fork'> {
   const children = workers.flatMap((worker) => startWorker(process, worker) ?? [])
   try {
     if (children.length < workers.length) return 'fork'

@@ -2,14 +2,14 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 import { networkErrorMessages } from '../../net/network'
 import { parseKnownOptions } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { newLineReader } from '../servers/lines'
 import { findEndpoint } from '../servers/unix-socket'
-import { decodeResp, formatReply, type Reply, splitRedisArgs } from './resp'
+import { decodeResp, formatReply, type RedisReply, splitRedisArgs } from './resp'
 
 const passwordWarning =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n"
@@ -78,7 +78,7 @@ class RedisClient {
   readonly #process: Process
   readonly #options: CliOptions
   /** Undefined before the first command, and after a failure. */
-  #connection: Connection | undefined
+  #connection: TcpConnection | undefined
 
   constructor(process: Process, options: CliOptions) {
     this.#process = process
@@ -97,7 +97,7 @@ class RedisClient {
    * Sends a Redis command, preceded on first use by `AUTH` and `SELECT` if needed. If the
    * connection fails, prints the error and returns `'gone'`.
    */
-  *runCommand(argv: readonly string[]): Task<Reply | 'gone'> {
+  *runCommand(argv: readonly string[]): Task<RedisReply | 'gone'> {
     const { password, database, socket, host, port } = this.#options
     if (!this.#connection) {
       const target = findEndpoint(this.#process, socket, { host, port })
@@ -120,7 +120,7 @@ class RedisClient {
     return yield* this.#send(argv)
   }
 
-  *#send(argv: readonly string[]): Task<Reply | 'gone'> {
+  *#send(argv: readonly string[]): Task<RedisReply | 'gone'> {
     const { host, port } = this.#options
     const connection = this.#connection
     if (!connection) return 'gone'

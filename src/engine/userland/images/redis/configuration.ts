@@ -39,7 +39,7 @@ function flagLines(args: readonly string[]): readonly string[] {
 }
 
 /** The settings of a starting server. A later directive overrides an earlier one. */
-export class Configuration {
+export class RedisConfig {
   readonly settings: Map<string, string>
   readonly #process: Process
   readonly #version: string

@@ -4,16 +4,16 @@
  * A Redis reply: a simple string (`ok`), an error, an integer, a bulk string, nil (undefined) or an
  * array.
  */
-export type Reply =
+export type RedisReply =
   | { readonly ok: string }
   | { readonly error: string }
   | number
   | string
   | undefined
-  | readonly Reply[]
+  | readonly RedisReply[]
 
 /** Encodes a reply as RESP, which a user can see with `nc`. */
-export function encodeResp(reply: Reply): string {
+export function encodeResp(reply: RedisReply): string {
   if (reply === undefined) return '$-1\r\n'
   if (typeof reply === 'number') return `:${reply}\r\n`
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`
@@ -22,9 +22,9 @@ export function encodeResp(reply: Reply): string {
   return `*${reply.length}\r\n${reply.map(encodeResp).join('')}`
 }
 
-export function decodeResp(text: string): Reply {
+export function decodeResp(text: string): RedisReply {
   let index = 0
-  const decodeNext = (): Reply => {
+  const decodeNext = (): RedisReply => {
     const end = text.indexOf('\r\n', index)
     const [char, rest] = [text[index], text.slice(index + 1, end)]
     index = end + 2
@@ -62,7 +62,7 @@ export function parseRespCommand(text: string): string[] | undefined {
 /**
  * Formats a reply as `redis-cli` prints it: with types and quotes on a terminal, and raw otherwise.
  */
-export function formatReply(reply: Reply, isTerminal: boolean, indent = ''): string {
+export function formatReply(reply: RedisReply, isTerminal: boolean, indent = ''): string {
   if (!isTerminal) return formatRawReply(reply)
   if (reply === undefined) return '(nil)\n'
   if (typeof reply === 'number') return `(integer) ${reply}\n`
@@ -79,7 +79,7 @@ export function formatReply(reply: Reply, isTerminal: boolean, indent = ''): str
     .join('')
 }
 
-function formatRawReply(reply: Reply): string {
+function formatRawReply(reply: RedisReply): string {
   if (reply === undefined) return '\n'
   if (typeof reply === 'number' || typeof reply === 'string') return `${reply}\n`
   if ('ok' in reply) return `${reply.ok}\n`

@@ -5,7 +5,7 @@ import { type Gap, refusedGap } from '../../../std/gap'
 import { globMatcher } from '../../../std/regex/glob'
 import { errorText } from '../../files/errno'
 import { isLoopbackList } from '../../net/bind-address'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 import type { Process } from '../../shell/process'
 import { changeOwnerRecursively } from '../servers/data-files'
 import { canSwitchUser, dropPrivileges } from '../servers/drop-privileges'
@@ -15,11 +15,11 @@ import { Server, simulateStartup } from '../servers/server'
 import { Sessions } from '../servers/sessions'
 import { dayFirstTime } from '../servers/times'
 import { bindSocket } from '../servers/unix-socket'
-import { Configuration } from './configuration'
+import { RedisConfig } from './configuration'
 import { badDirective, parseDirective, runtimeRefusal } from './directives'
 import { emptyBytes, Memory } from './memory'
 import { Persistence } from './persistence'
-import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
+import { encodeResp, parseRespCommand, type RedisReply, splitRedisArgs } from './resp'
 import { hasCommand, isWriteCommand, RedisStore } from './store'
 
 /**
@@ -55,7 +55,7 @@ export function redisServer(version: string) {
     }
     const formatLog = (level: string, text: string, role = 'M') =>
       logLine(process, level, text).replace(':M', `:${role}`)
-    const configuration = new Configuration(process, version)
+    const configuration = new RedisConfig(process, version)
     const failure = configuration.load()
     if (failure) {
       yield* process.print(
@@ -167,7 +167,7 @@ class Redis {
   }
 
   /** Counts a client against `maxclients`. Returns the error if the server is full. */
-  admit(connection: Connection | undefined, address: string): string | undefined {
+  admit(connection: TcpConnection | undefined, address: string): string | undefined {
     const limit = Number(this.#settings.get('maxclients'))
     const session = this.#sessions.admit(connection, limit, ['default', '0', address])
     return session ? undefined : 'ERR max number of clients reached'
@@ -264,7 +264,7 @@ class Redis {
     name: string,
     args: readonly string[],
     client: { isAuthenticated: boolean },
-  ): Reply | 'none' {
+  ): RedisReply | 'none' {
     const password = this.#settings.get('requirepass')
     if (name === 'auth') {
       if (!password) {
@@ -309,7 +309,7 @@ class Redis {
     }
   }
 
-  #runPersistenceCommand(name: string, option: string | undefined): Reply | 'none' {
+  #runPersistenceCommand(name: string, option: string | undefined): RedisReply | 'none' {
     const persistence = this.#persistence
     switch (name) {
       case 'save':
@@ -334,7 +334,7 @@ class Redis {
     }
   }
 
-  #config([verb = '', name = '', value = '', ...rest]: readonly string[]): Reply {
+  #config([verb = '', name = '', value = '', ...rest]: readonly string[]): RedisReply {
     if (verb.toLowerCase() === 'set') {
       const refusal = runtimeRefusal(name.toLowerCase(), this.#settings, this.#version)
       if (refusal) return { error: configSetError(name, refusal) }

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../sim/time'
 import { globMatcher } from '../../../std/regex/glob'
-import type { Reply } from './resp'
+import type { RedisReply } from './resp'
 
 type Value = string | string[] | Map<string, string> | Set<string> | SortedSet
 
@@ -16,16 +16,16 @@ interface Entry {
 }
 
 const databasesMax = 16
-const ok: Reply = { ok: 'OK' }
-const wrongType: Reply = {
+const ok: RedisReply = { ok: 'OK' }
+const wrongType: RedisReply = {
   error: 'WRONGTYPE Operation against a key holding the wrong kind of value',
 }
-const notIntegerError: Reply = { error: 'ERR value is not an integer or out of range' }
-const syntaxError: Reply = { error: 'ERR syntax error' }
+const notIntegerError: RedisReply = { error: 'ERR value is not an integer or out of range' }
+const syntaxError: RedisReply = { error: 'ERR syntax error' }
 
 class WrongType extends Error {}
 
-type Command = (store: RedisStore, args: readonly string[]) => Reply
+type Command = (store: RedisStore, args: readonly string[]) => RedisReply
 
 /** The keyspace of one Redis server, with all its numbered databases. */
 export class RedisStore {
@@ -115,7 +115,7 @@ export class RedisStore {
     return all
   }
 
-  run(name: string, args: readonly string[]): Reply {
+  run(name: string, args: readonly string[]): RedisReply {
     const key = name.toLowerCase()
     const definition = Object.hasOwn(commands, key) ? commands[key] : undefined
     if (!definition) {
@@ -204,7 +204,7 @@ function listOf(store: RedisStore, key: string): string[] {
   return created
 }
 
-function increment(store: RedisStore, key: string, by: number): Reply {
+function increment(store: RedisStore, key: string, by: number): RedisReply {
   const before = store.getString(key) ?? '0'
   if (!/^-?\d+$/.test(before) || Number.isNaN(by)) return notIntegerError
   const sum = Number(before) + by
@@ -532,7 +532,7 @@ function rangeByRank(
   store: RedisStore,
   [key = '', first = '0', last = '-1', scores]: readonly string[],
   isReversed: boolean,
-): Reply {
+): RedisReply {
   if (!store.find(key)) return []
   const members = [...store.getOrCreate(key, SortedSet)].sort(
     ([a, x], [b, y]) => x - y || (a < b ? -1 : 1),

@@ -1,7 +1,7 @@
 // Finds the configuration files of a database server, and the settings in them.
 import type { UserFiles } from '../../files/file-system'
 import { readText } from './data-files'
-import type { GivenOption } from './option-support'
+import type { ServerOption } from './option-support'
 
 export interface ConfigFile {
   readonly path: string
@@ -22,11 +22,11 @@ export function readConfigFiles(files: UserFiles, paths: readonly string[]): rea
 }
 
 /** Returns the last value of a setting, whose name may have dashes. Undefined if it isn't given. */
-export const lastValueOf = (settings: readonly GivenOption[], name: string): string | undefined =>
+export const lastValueOf = (settings: readonly ServerOption[], name: string): string | undefined =>
   settings.findLast(([given]) => given?.replace(/^--/, '').replaceAll('-', '_') === name)?.[1]
 
 /** Parses lines of the form `name = value` or `name`, and skips comments and section headers. */
-export function settingsIn(configFiles: readonly ConfigFile[]): readonly GivenOption[] {
+export function settingsIn(configFiles: readonly ConfigFile[]): readonly ServerOption[] {
   return configFiles
     .flatMap(({ text }) => text.split('\n'))
     .filter((line) => /^\s*[!a-z]/i.test(line))

@@ -99,12 +99,12 @@ export interface RouteContext {
  * HTTP handlers keyed by path. A path that ends with a slash also matches everything under it, as
  * in Go's `http.ServeMux`.
  */
-export type Routes = {
+export type GoRoutes = {
   readonly [path: string]: (context: RouteContext) => HttpResponse | Future<HttpResponse>
 }
 
 /** Creates an HTTP handler that dispatches by path, and responds with 404 if no route matches. */
-export function serveMux(routes: Routes) {
+export function serveMux(routes: GoRoutes) {
   const subtrees = Object.keys(routes)
     .filter((path) => path.endsWith('/'))
     .sort((a, b) => b.length - a.length)

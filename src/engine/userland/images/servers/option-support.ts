@@ -98,13 +98,13 @@ export const standaloneEtcdSupport: OptionSupport = {
 export const memcachedSupport: OptionSupport = { simulated: '--listen=localhost -l=localhost -p' }
 
 /** An option's name, followed by its values. */
-export type GivenOption = readonly string[]
+export type ServerOption = readonly string[]
 
 /**
  * Returns the names of the options that have no effect. A table can make an option redundant only
  * for its first values, as in `bind=0.0.0.0`. There, `localhost` stands for any loopback address.
  */
-export function unsimulatedNames(given: readonly GivenOption[], support: OptionSupport): string[] {
+export function unsimulatedNames(given: readonly ServerOption[], support: OptionSupport): string[] {
   const silent = silentOptions(support)
   return given.flatMap((option) => {
     const words = option.map((word) => (isLoopbackList(word) ? 'localhost' : word))
@@ -114,7 +114,7 @@ export function unsimulatedNames(given: readonly GivenOption[], support: OptionS
 }
 
 /** Returns the flags on a command line, each with the value after its `=`, or else the next word. */
-export const flagsOf = (args: readonly string[]): readonly GivenOption[] =>
+export const flagsOf = (args: readonly string[]): readonly ServerOption[] =>
   args.flatMap((arg, index) =>
     /^--?[a-z]/i.test(arg) ? [[...arg.split('='), args[index + 1] ?? '']] : [],
   )

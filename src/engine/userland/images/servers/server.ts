@@ -1,7 +1,7 @@
 import { Channel, Future, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { type Bytes, bytesOf } from '../../../std/bytes'
-import type { PortService, Transport } from '../../net/network'
+import type { PortService, IpProtocol } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
 import { timeUntilStart, withCalls } from '../stand-ins/calls'
@@ -28,7 +28,7 @@ type ServerEvent =
 export class Server {
   readonly process: Process
   readonly #events = new Channel<ServerEvent>()
-  readonly #ports: { readonly port: number; readonly protocol: Transport | undefined }[] = []
+  readonly #ports: { readonly port: number; readonly protocol: IpProtocol | undefined }[] = []
 
   constructor(process: Process) {
     this.process = process

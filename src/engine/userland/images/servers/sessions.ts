@@ -1,12 +1,12 @@
 import type { Future } from '../../../sim/task'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 
 /** Undefined outside a transaction. */
 export type TransactionStatus = 'open' | 'aborted' | undefined
 
-export interface Session {
+export interface ClientSession {
   readonly id: number
-  readonly connection: Connection | undefined
+  readonly connection: TcpConnection | undefined
   /** The client's user, database and address. The address of a Unix socket is null. */
   readonly login: readonly [string, string, string | null]
   /** The client's latest SQL, and the time by which it delays the response. */
@@ -20,15 +20,15 @@ export interface Session {
 }
 
 /** The sessions that a database counts against its limit on connections. */
-export class Sessions extends Map<Connection | undefined, Session> {
+export class Sessions extends Map<TcpConnection | undefined, ClientSession> {
   /** The server's limits, by the names of their settings. */
   readonly limits = new Map<string, number>()
   #lastId = 100
 
   /** Returns a connection's session. Undefined if it has none yet, and `limit` are open. */
-  admit(connection: Connection | undefined, limit: number, login: Session['login']) {
+  admit(connection: TcpConnection | undefined, limit: number, login: ClientSession['login']) {
     if (this.has(connection) || this.size >= limit) return this.get(connection)
-    const session: Session = { id: ++this.#lastId, connection, login, query: '', sleepSeconds: 0 }
+    const session: ClientSession = { id: ++this.#lastId, connection, login, query: '', sleepSeconds: 0 }
     const end = () => this.delete(connection)
     if (connection) this.set(connection, session)
     connection?.closed.onDone(() => (session.reply ? session.reply.onDone(end) : end()))

@@ -6,7 +6,7 @@ import { hasPermission, writeAccess } from '../../files/user'
 import type { Computer, Process } from '../../shell/process'
 import { livenessOf } from './data-files'
 
-export interface Endpoint {
+export interface HostAndPort {
   readonly host: string
   readonly port: number
 }
@@ -35,8 +35,8 @@ export function bindSocket(
 export function findEndpoint(
   process: Process,
   socket: string | undefined,
-  tcp: Endpoint,
-): FileResult<Endpoint> {
+  tcp: HostAndPort,
+): FileResult<HostAndPort> {
   if (socket === undefined) return { ok: true, value: tcp }
   const found = findServer(process, socket)
   const call = { host: 'localhost', port: tcp.port, isDatabase: true, isSocket: true }
@@ -44,7 +44,7 @@ export function findEndpoint(
   return found
 }
 
-function findServer({ files, computer }: Process, socket: string): FileResult<Endpoint> {
+function findServer({ files, computer }: Process, socket: string): FileResult<HostAndPort> {
   const found = files.stat(socket)
   if (!found.ok) return found
   if (!hasPermission(files.user, found.value, writeAccess)) return fail('EACCES')

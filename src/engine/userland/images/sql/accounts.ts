@@ -6,12 +6,12 @@ import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
 
 /** The hash of each user's password, by user name. */
-export type Accounts = Map<string, string>
+export type SqlAccounts = Map<string, string>
 
 export const hashPassword = (password: string): string => bytesToHex(sha256Of(bytesOf(password)))
 
 interface AccountSession {
-  readonly accounts: Accounts
+  readonly accounts: SqlAccounts
   readonly isMysql: boolean
 }
 

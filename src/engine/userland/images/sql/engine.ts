@@ -1,27 +1,27 @@
 // A small in-memory SQL engine that the simulated PostgreSQL, MySQL and MariaDB servers share.
 import { likeMatcher } from '../../../std/regex/glob'
-import { type Accounts, changeAccount } from './accounts'
+import { type SqlAccounts, changeAccount } from './accounts'
 import { refuseSql, throwSqlError } from './error'
 import { SqlParser } from './parser'
 import { select } from './select'
-import { type Column, type Databases, newDatabase, type Result, type Table } from './tables'
-import { ExpressionParser, type Row, type SqlContext, type Value } from './values'
+import { type SqlColumn, type SqlDatabases, newDatabase, type SqlResult, type SqlTable } from './tables'
+import { ExpressionParser, type SqlRow, type SqlContext, type SqlValue } from './values'
 
 /** A client's SQL session: the server's databases, and which of them is selected. */
 export interface SqlSession extends SqlContext {
   database: string
-  readonly databases: Databases
-  readonly accounts: Accounts
+  readonly databases: SqlDatabases
+  readonly accounts: SqlAccounts
 }
 
-const emptyRow: Row = new Map()
+const emptyRow: SqlRow = new Map()
 
 /** Matches the first keyword of statements that are valid SQL but are not simulated. */
 const unsupportedStatement =
   /^(analyze|call|checkpoint|cluster|comment|copy|declare|do|execute|explain|listen|lock|merge|notify|optimize|prepare|reindex|replace|revoke|savepoint|vacuum|with)$/
 
 /** Executes one SQL statement. Throws `SqlError` if the statement is invalid or fails. */
-export function execute(session: SqlSession, sql: string): Result {
+export function execute(session: SqlSession, sql: string): SqlResult {
   const parser = new SqlParser(sql, !session.isMysql)
   const verb = parser.next()
   const handler = Object.hasOwn(handlers, verb.text) ? handlers[verb.text] : undefined
@@ -29,9 +29,9 @@ export function execute(session: SqlSession, sql: string): Result {
   return handler && verb.kind === 'word' ? handler(session, parser) : parser.throwSyntaxError(verb)
 }
 
-type StatementHandler = (session: SqlSession, parser: SqlParser) => Result
+type StatementHandler = (session: SqlSession, parser: SqlParser) => SqlResult
 
-const commandResult = (tag: string, changed = 0): Result => ({ tag, changed })
+const commandResult = (tag: string, changed = 0): SqlResult => ({ tag, changed })
 
 const takeUser = (parser: SqlParser) => parser.take('user') || parser.take('role')
 
@@ -128,7 +128,7 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
   },
 }
 
-function tables(session: SqlSession): Map<string, Table> {
+function tables(session: SqlSession): Map<string, SqlTable> {
   if (session.database === '') return throwSqlError({ kind: 'no database chosen' })
   return (
     session.databases.get(session.database) ??
@@ -137,14 +137,14 @@ function tables(session: SqlSession): Map<string, Table> {
 }
 
 /** Splits a name such as `shop.orders` into the database's tables and the table's own name. */
-function locateTable(session: SqlSession, name: string): readonly [Map<string, Table>, string] {
+function locateTable(session: SqlSession, name: string): readonly [Map<string, SqlTable>, string] {
   const [first = '', second] = name.split('.')
   const isNamed = ([database]: readonly [string, unknown]) => database.toLowerCase() === first
   const named = second === undefined ? undefined : [...session.databases].find(isNamed)?.[1]
   return [named ?? tables(session), second ?? first]
 }
 
-function findTable(session: SqlSession, qualifiedName: string, at: number): Table {
+function findTable(session: SqlSession, qualifiedName: string, at: number): SqlTable {
   const [all, name] = locateTable(session, qualifiedName)
   const table = all.get(name) ?? catalogTable(session, name)
   return table ?? throwSqlError({ kind: 'no table', name: qualifiedName, at })
@@ -153,9 +153,9 @@ function findTable(session: SqlSession, qualifiedName: string, at: number): Tabl
 const idleStates = { open: 'idle in transaction', aborted: 'idle in transaction (aborted)' }
 
 /** Returns one of the PostgreSQL catalogs that scripts and administrators query. */
-function catalogTable(session: SqlSession, name: string): Table | undefined {
+function catalogTable(session: SqlSession, name: string): SqlTable | undefined {
   if (session.isMysql || !/^pg_(database|roles|stat_activity)$/.test(name)) return undefined
-  const table = (names: string, rows: Value[][]) => {
+  const table = (names: string, rows: SqlValue[][]) => {
     const column = { type: 'name', isKey: false, isNeeded: false, counts: false }
     return {
       name,
@@ -168,7 +168,7 @@ function catalogTable(session: SqlSession, name: string): Table | undefined {
   if (name === 'pg_roles') return table('rolname', keysOf(session.accounts))
   if (name === 'pg_database') return table('datname', keysOf(session.databases))
   const rows = [...session.sessions.values()].map(
-    ({ id, login, query, reply, transaction }): Value[] => {
+    ({ id, login, query, reply, transaction }): SqlValue[] => {
       const idle = transaction ? idleStates[transaction] : 'idle'
       const waiting = reply?.done === false ? ['active', 'PgSleep'] : [idle, 'ClientRead']
       const state = id === session.client?.id ? ['active', null] : waiting
@@ -182,27 +182,27 @@ function catalogTable(session: SqlSession, name: string): Table | undefined {
   return table(`${names} wait_event`, rows)
 }
 
-function parseTableName(session: SqlSession, parser: SqlParser): Table {
+function parseTableName(session: SqlSession, parser: SqlParser): SqlTable {
   const { at } = parser.peek
   return findTable(session, parser.name(), at)
 }
 
-function columnIndex(table: Table, name: string, at: number): number {
+function columnIndex(table: SqlTable, name: string, at: number): number {
   const position = table.columns.findIndex((column) => column.name === name)
   return position < 0 ? throwSqlError({ kind: 'no column', name, at }) : position
 }
 
-function toNamedRow(table: Table, row: readonly Value[]): Row {
+function toNamedRow(table: SqlTable, row: readonly SqlValue[]): SqlRow {
   return new Map(table.columns.map((column, i) => [column.name, row[i] ?? null]))
 }
 
-function parseWhere(session: SqlSession, parser: SqlParser): (row: Row) => boolean {
+function parseWhere(session: SqlSession, parser: SqlParser): (row: SqlRow) => boolean {
   if (!parser.take('where')) return () => true
   const test = new ExpressionParser(parser, session).parse()
   return (row) => Boolean(test(row, []))
 }
 
-function create(session: SqlSession, parser: SqlParser): Result {
+function create(session: SqlSession, parser: SqlParser): SqlResult {
   parser.take('or', 'replace')
   parser.take('temporary')
   if (takeUser(parser)) {
@@ -226,7 +226,7 @@ function create(session: SqlSession, parser: SqlParser): Result {
       notice: `relation "${name}" already exists, skipping`,
     }
   }
-  const table: Table = { name, columns: [], rows: [], sequence: { last: 0 } }
+  const table: SqlTable = { name, columns: [], rows: [], sequence: { last: 0 } }
   parser.expect('(')
   parser.list(() => {
     const isConstraint = /^(primary|foreign|unique|constraint|key|index|check)$/.test(
@@ -248,7 +248,7 @@ function create(session: SqlSession, parser: SqlParser): Result {
   return commandResult('CREATE TABLE')
 }
 
-function parseColumn(session: SqlSession, parser: SqlParser): Column {
+function parseColumn(session: SqlSession, parser: SqlParser): SqlColumn {
   const name = parser.name()
   const type = parser.skipTo(
     ',',
@@ -265,7 +265,7 @@ function parseColumn(session: SqlSession, parser: SqlParser): Column {
     'comment',
   )
   const constraints = { isKey: false, isNeeded: false, counts: /serial/i.test(type) }
-  let defaults: Pick<Column, 'defaultSql' | 'initial'> = {}
+  let defaults: Pick<SqlColumn, 'defaultSql' | 'initial'> = {}
   for (;;) {
     if (parser.take('not', 'null')) constraints.isNeeded = true
     else if (parser.take('primary', 'key'))
@@ -286,12 +286,12 @@ function parseColumn(session: SqlSession, parser: SqlParser): Column {
 }
 
 /** Returns a function that evaluates a column's `DEFAULT` expression for a new row. */
-export function parseDefault(context: SqlContext, sql: string): () => Value {
+export function parseDefault(context: SqlContext, sql: string): () => SqlValue {
   const value = new ExpressionParser(new SqlParser(sql, !context.isMysql), context).parse()
   return () => value(emptyRow, [])
 }
 
-function insert(session: SqlSession, parser: SqlParser): Result {
+function insert(session: SqlSession, parser: SqlParser): SqlResult {
   parser.take('ignore')
   parser.expect('into')
   const table = parseTableName(session, parser)
@@ -323,11 +323,11 @@ function insert(session: SqlSession, parser: SqlParser): Result {
 }
 
 function buildRow(
-  table: Table,
+  table: SqlTable,
   columnIndexes: readonly number[],
-  values: readonly Value[],
+  values: readonly SqlValue[],
   { isMysql }: SqlSession,
-): Value[] {
+): SqlValue[] {
   if (values.length > columnIndexes.length) {
     throwSqlError({
       kind: 'other',
@@ -339,7 +339,7 @@ function buildRow(
   const row = table.columns.map((column, i) => {
     const valueIndex = columnIndexes.indexOf(i)
     const value =
-      valueIndex < 0 || valueIndex >= values.length ? undefined : (values[valueIndex] as Value)
+      valueIndex < 0 || valueIndex >= values.length ? undefined : (values[valueIndex] as SqlValue)
     if (column.counts && (value === undefined || value === null)) return ++table.sequence.last
     if (column.counts) table.sequence.last = Math.max(table.sequence.last, Number(value))
     return value === undefined ? (column.initial?.() ?? null) : coerce(value, column)
@@ -352,7 +352,7 @@ function buildRow(
   return row
 }
 
-function coerce(value: Value, { type }: Column): Value {
+function coerce(value: SqlValue, { type }: SqlColumn): SqlValue {
   if (value === null || typeof value !== 'string') return value
   return /^(int|bigint|smallint|serial|numeric|decimal|float|double|real)/.test(type) &&
     value !== '' &&
@@ -361,14 +361,14 @@ function coerce(value: Value, { type }: Column): Value {
     : value
 }
 
-function checkKeys(table: Table, row: readonly Value[]): void {
+function checkKeys(table: SqlTable, row: readonly SqlValue[]): void {
   table.columns.forEach(({ name, isKey }, i) => {
     if (!isKey || !table.rows.some((other) => other[i] === row[i])) return
     throwSqlError({ kind: 'duplicate', key: name, value: String(row[i]), table: table.name })
   })
 }
 
-function describe(session: SqlSession, parser: SqlParser): Result {
+function describe(session: SqlSession, parser: SqlParser): SqlResult {
   const table = parseTableName(session, parser)
   return {
     tag: 'DESCRIBE',
@@ -393,8 +393,8 @@ const settings: { readonly [name: string]: string } = {
   wal_level: 'replica',
 }
 
-function show(session: SqlSession, parser: SqlParser): Result {
-  const list = (column: string, names: Iterable<string>): Result => {
+function show(session: SqlSession, parser: SqlParser): SqlResult {
+  const list = (column: string, names: Iterable<string>): SqlResult => {
     const rows = [...names].sort().map((name) => [name])
     return { tag: 'SHOW', changed: 0, columns: [column], rows }
   }

@@ -2,7 +2,7 @@
 // a conflict with locks, for which the second writer waits. Here the open transaction fails.
 import { refusedGap } from '../../../std/gap'
 import { SqlError } from './error'
-import { type Contents, newDatabase, type Table } from './tables'
+import { type Contents, newDatabase, type SqlTable } from './tables'
 
 /** `own` and `committed` both descend from `base`. */
 interface Versions<T> {
@@ -33,7 +33,7 @@ export function mergeContents({ base, own, committed }: Versions<Contents>): Con
   return { databases, accounts: mergeMaps(accounts, Object.is, refuseConflict) }
 }
 
-const isSameTable = (a?: Table, b?: Table): boolean =>
+const isSameTable = (a?: SqlTable, b?: SqlTable): boolean =>
   a?.columns === b?.columns && a?.rows === b?.rows
 
 function mergeMaps<T>(
@@ -54,7 +54,7 @@ function mergeMaps<T>(
   return merged
 }
 
-function mergeRows({ base, own, committed }: Versions<Table>): Table {
+function mergeRows({ base, own, committed }: Versions<SqlTable>): SqlTable {
   if (own.columns !== base.columns || committed.columns !== base.columns) refuseConflict()
   const [baseRows, ownRows] = [new Set(base.rows), new Set(own.rows)]
   const removed = new Set(base.rows.filter((row) => !ownRows.has(row)))

@@ -1,5 +1,5 @@
 import { refuseSql, throwSqlError } from './error'
-import { type Token, tokenizeSql } from './tokens'
+import { type SqlToken, tokenizeSql } from './tokens'
 
 /** Matches valid SQL that the parser lacks, so that its syntax error would be false. */
 const unparsedSyntax =
@@ -8,7 +8,7 @@ const unparsedSyntax =
 /** A cursor over the tokens of one SQL statement. */
 export class SqlParser {
   readonly sql: string
-  readonly #tokens: readonly Token[]
+  readonly #tokens: readonly SqlToken[]
   readonly #isAnsi: boolean
   #position = 0
 
@@ -18,11 +18,11 @@ export class SqlParser {
     this.#tokens = tokenizeSql(sql, isAnsi)
   }
 
-  get peek(): Token {
-    return this.#tokens[this.#position] as Token
+  get peek(): SqlToken {
+    return this.#tokens[this.#position] as SqlToken
   }
 
-  next(): Token {
+  next(): SqlToken {
     const token = this.peek
     if (token.kind !== 'end') this.#position++
     return token
@@ -62,7 +62,7 @@ export class SqlParser {
     return items
   }
 
-  throwSyntaxError({ raw, at }: Token): never {
+  throwSyntaxError({ raw, at }: SqlToken): never {
     const construct = unparsedSyntax.exec(this.sql.replace(/'[^']*'/g, ''))?.[0]
     if (construct) refuseSql(construct.toUpperCase())
     return throwSqlError({ kind: 'syntax', near: raw, rest: this.sql.slice(at), at })

@@ -1,16 +1,16 @@
 import { groupBy } from '../../../std/group-by'
 import type { SqlParser } from './parser'
-import type { Result, Table } from './tables'
+import type { SqlResult, SqlTable } from './tables'
 import {
   compare,
-  type Expression,
+  type SqlExpression,
   ExpressionParser,
-  type Row,
+  type SqlRow,
   type SqlContext,
-  type Value,
+  type SqlValue,
 } from './values'
 
-type TableLookup = (name: string, at: number) => Table
+type TableLookup = (name: string, at: number) => SqlTable
 
 interface Field {
   /**
@@ -18,20 +18,20 @@ interface Field {
    * separated by a NUL.
    */
   readonly name: string
-  readonly value: Expression
+  readonly value: SqlExpression
 }
 
 const clauseKeywords = ['from', 'where', 'group', 'order', 'limit', 'offset', 'having', 'union']
 
 /** Parses and executes a `SELECT`, with joins, `GROUP BY`, `HAVING`, `ORDER BY` and `LIMIT`. */
-export function select(context: SqlContext, parser: SqlParser, findTable: TableLookup): Result {
+export function select(context: SqlContext, parser: SqlParser, findTable: TableLookup): SqlResult {
   const isDistinct = parser.take('distinct')
   const expressions = new ExpressionParser(parser, context)
   const selectList = parser.list(() => parseField(parser, expressions))
   const source = parser.take('from')
     ? parseFrom(parser, context, findTable)
     : { names: [], rows: [new Map()] }
-  let rows: readonly Row[] = source.rows
+  let rows: readonly SqlRow[] = source.rows
   if (parser.take('where')) {
     const test = new ExpressionParser(parser, context).parse()
     rows = rows.filter((row) => Boolean(test(row, [])))
@@ -49,12 +49,12 @@ export function select(context: SqlContext, parser: SqlParser, findTable: TableL
     ? groups.filter((group) => having(group[0] ?? new Map(), group))
     : groups
   let output = matchingGroups.map((group) => {
-    const row = group[0] ?? new Map<string, Value>()
+    const row = group[0] ?? new Map<string, SqlValue>()
     const values = fields.map(({ value }) => value(row, group))
     // `ORDER BY` can refer to the aliases in the select list.
     const seen = new Map([
       ...row,
-      ...fields.map(({ name }, i) => [name, values[i] as Value] as const),
+      ...fields.map(({ name }, i) => [name, values[i] as SqlValue] as const),
     ])
     return { values, seen, group }
   })
@@ -72,7 +72,7 @@ export function select(context: SqlContext, parser: SqlParser, findTable: TableL
           (item) =>
             (position > 0 ? item.values[position - 1] : value(item.seen, item.group)) ?? null,
         )
-        const order = compare(x as Value, y as Value)
+        const order = compare(x as SqlValue, y as SqlValue)
         if (order !== 0) return isDescending ? -order : order
       }
       return 0
@@ -123,7 +123,7 @@ function parseField(parser: SqlParser, expressions: ExpressionParser): Field | '
 
 interface Source {
   readonly names: readonly string[]
-  readonly rows: readonly Row[]
+  readonly rows: readonly SqlRow[]
 }
 
 function parseTable(parser: SqlParser, findTable: TableLookup): Source {
@@ -137,7 +137,7 @@ function parseTable(parser: SqlParser, findTable: TableLookup): Source {
       !clauseKeywords.includes(parser.peek.text))
   const alias = hasAlias ? parser.name() : (name.split('.').at(-1) as string)
   const rows = table.rows.map((row) => {
-    const entries = table.columns.flatMap((column, i): [string, Value][] => {
+    const entries = table.columns.flatMap((column, i): [string, SqlValue][] => {
       const value = row[i] ?? null
       return [
         [column.name, value],
@@ -159,7 +159,7 @@ function parseFrom(parser: SqlParser, context: SqlContext, findTable: TableLooku
     if (!isCross && !parser.take('join')) return source
     const other = parseTable(parser, findTable)
     const test = parser.take('on') ? new ExpressionParser(parser, context).parse() : () => true
-    const empty: Row = new Map(
+    const empty: SqlRow = new Map(
       other.names.flatMap((name) => [
         [name, null],
         [name.split('.')[1] as string, null],
@@ -187,10 +187,10 @@ function expandStar(names: readonly string[]): readonly Field[] {
  * function makes all rows one group.
  */
 function groupRows(
-  rows: readonly Row[],
-  keys: readonly Expression[],
+  rows: readonly SqlRow[],
+  keys: readonly SqlExpression[],
   hasAggregate: boolean,
-): readonly (readonly Row[])[] {
+): readonly (readonly SqlRow[])[] {
   if (keys.length === 0) return hasAggregate ? [rows] : rows.map((row) => [row])
   const groups = groupBy(rows, (row) => JSON.stringify(keys.map((key) => key(row, []))))
   return [...groups.values()]

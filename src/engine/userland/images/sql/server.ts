@@ -1,16 +1,16 @@
 import { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { done, type FileResult } from '../../files/errno'
-import type { Connection } from '../../net/connection'
+import type { TcpConnection } from '../../net/connection'
 import type { Process } from '../../shell/process'
 import { readText, replaceFile, tryDecode } from '../servers/data-files'
 import { privilegesGap, skippedGap } from '../servers/gaps'
-import { type Session, Sessions, type TransactionStatus } from '../servers/sessions'
+import { type ClientSession, Sessions, type TransactionStatus } from '../servers/sessions'
 import { plainTime } from '../servers/times'
 import { hashPassword } from './accounts'
 import { execute, parseDefault, type SqlSession } from './engine'
 import { SqlError, type SqlErrorReason, throwSqlError } from './error'
-import { type Contents, dump, newDatabase, type Result, restore } from './tables'
+import { type Contents, dump, newDatabase, type SqlResult, restore } from './tables'
 import { splitStatements } from './tokens'
 import { type TransactionHost, Transactions } from './transactions'
 
@@ -36,7 +36,7 @@ export interface SqlRequest {
 
 /** A SQL server's response: the result of each statement, up to the first that fails. */
 export interface SqlResponse {
-  readonly results: readonly Result[]
+  readonly results: readonly SqlResult[]
   /** The reason why a statement failed. Undefined if all statements succeeded. */
   readonly fault?: SqlErrorReason
   /** The text of the statement that failed. `line` is its line number in the request. */
@@ -87,7 +87,7 @@ export class SqlData {
   readonly #host: TransactionHost
   /** The contents of the data file, to which the server returns after a failed write. */
   #saved: Contents = { databases: new Map(), accounts: new Map() }
-  readonly #transactions = new WeakMap<Connection, Transactions>()
+  readonly #transactions = new WeakMap<TcpConnection, Transactions>()
 
   constructor(process: Process, file: string, dialect: Dialect) {
     this.#process = process
@@ -135,7 +135,7 @@ export class SqlData {
   }
 
   /** Returns the response as JSON once the SQL has slept. A further request cancels the sleep. */
-  respond(request: SqlRequest, client: Session): Future<string> | string {
+  respond(request: SqlRequest, client: ClientSession): Future<string> | string {
     client.cancel?.()
     Object.assign(client, { query: request.sql.trim(), sleepSeconds: 0 })
     const { computer, pid } = this.#process
@@ -159,16 +159,16 @@ export class SqlData {
   }
 
   /** Runs an init script's SQL, which doesn't sleep. */
-  run(request: SqlRequest, connection?: Connection): SqlResponse {
+  run(request: SqlRequest, connection?: TcpConnection): SqlResponse {
     return this.#execute(request, connection).next().value as SqlResponse
   }
 
-  *#execute(request: SqlRequest, connection?: Connection, client?: Session): Execution {
+  *#execute(request: SqlRequest, connection?: TcpConnection, client?: ClientSession): Execution {
     const { sql, isSetup, isOneQuery } = request
     const transactions = this.#transactionsOf(connection)
     const session = this.#newSession(request, client, transactions)
     const statements = splitStatements(sql)
-    const results: Result[] = []
+    const results: SqlResult[] = []
     let failure: Pick<SqlResponse, 'fault' | 'statement' | 'line' | 'rest'> = {}
     let end = 0
     const skippedLines: number[] = []
@@ -222,7 +222,7 @@ export class SqlData {
     return reason
   }
 
-  *#sleep(client: Session): Generator<Micros, void, boolean> {
+  *#sleep(client: ClientSession): Generator<Micros, void, boolean> {
     const time = Math.ceil(seconds(Math.min(client.sleepSeconds, sleepSecondsMax)))
     client.sleepSeconds = 0
     const fault = this.#saveChanges()
@@ -233,7 +233,7 @@ export class SqlData {
   }
 
   /** Without a connection, a transaction ends with its request. */
-  #transactionsOf(connection: Connection | undefined): Transactions {
+  #transactionsOf(connection: TcpConnection | undefined): Transactions {
     const found = (connection && this.#transactions.get(connection)) ?? new Transactions(this.#host)
     if (connection) this.#transactions.set(connection, found)
     return found
@@ -241,7 +241,7 @@ export class SqlData {
 
   #newSession(
     { user, database }: Pick<SqlRequest, 'user' | 'database'>,
-    client?: Session,
+    client?: ClientSession,
     transactions?: Transactions,
   ): SqlSession {
     const now = () => plainTime(this.#process.computer.now())

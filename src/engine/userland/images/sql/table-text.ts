@@ -1,15 +1,15 @@
-import type { Value } from './values'
+import type { SqlValue } from './values'
 
 export interface ResultSet {
   readonly columns: readonly string[]
-  readonly rows: readonly (readonly Value[])[]
+  readonly rows: readonly (readonly SqlValue[])[]
 }
 
-const isNumber = (value: Value | undefined) => typeof value === 'number'
+const isNumber = (value: SqlValue | undefined) => typeof value === 'number'
 
 function columnWidths(
   { columns, rows }: ResultSet,
-  formatCell: (value: Value) => string,
+  formatCell: (value: SqlValue) => string,
 ): number[] {
   return columns.map((name, i) =>
     Math.max(name.length, ...rows.map((row) => formatCell(row[i] ?? null).length)),
@@ -19,7 +19,7 @@ function columnWidths(
 /** Formats a result set in psql's aligned format. */
 export function psqlTable(
   resultSet: ResultSet,
-  formatCell: (value: Value) => string,
+  formatCell: (value: SqlValue) => string,
   title = '',
 ): string {
   const { columns, rows } = resultSet
@@ -52,7 +52,7 @@ export function psqlTable(
 /** Formats a result set as the bordered table that the `mysql` client prints on a terminal. */
 export function mysqlTable(
   resultSet: ResultSet,
-  formatCell: (value: Value) => string,
+  formatCell: (value: SqlValue) => string,
   omitsHead: boolean,
 ): string {
   const columns = resultSet.columns.map((name) => (omitsHead ? '' : name))

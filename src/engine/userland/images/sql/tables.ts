@@ -1,8 +1,8 @@
-import type { Accounts } from './accounts'
-import type { Value } from './values'
+import type { SqlAccounts } from './accounts'
+import type { SqlValue } from './values'
 
 /** A table column. Its fields are serialized by name into the database's data file. */
-export interface Column {
+export interface SqlColumn {
   readonly name: string
   /** The column's SQL type as it was declared, in lowercase. */
   readonly type: string
@@ -14,46 +14,46 @@ export interface Column {
   /** The column's `DEFAULT` expression. Undefined if the column has none. */
   readonly defaultSql?: string
   /** Evaluates `defaultSql`. */
-  readonly initial?: () => Value
+  readonly initial?: () => SqlValue
 }
 
 /** A statement replaces the arrays and rows that it changes, because transactions share the others. */
-export interface Table {
+export interface SqlTable {
   readonly name: string
-  columns: readonly Column[]
-  rows: readonly (readonly Value[])[]
+  columns: readonly SqlColumn[]
+  rows: readonly (readonly SqlValue[])[]
   /** The latest auto-increment value. All copies share it, so a rollback doesn't reset it. */
   readonly sequence: { last: number }
 }
 
-type StoredTable = Omit<Table, 'sequence'> & Table['sequence']
+type StoredTable = Omit<SqlTable, 'sequence'> & SqlTable['sequence']
 
-export type Databases = Map<string, Map<string, Table>>
+export type SqlDatabases = Map<string, Map<string, SqlTable>>
 
 /** What a SQL server keeps in its data file. */
 export interface Contents {
-  readonly databases: Databases
-  readonly accounts: Accounts
+  readonly databases: SqlDatabases
+  readonly accounts: SqlAccounts
 }
 
-export interface Result {
+export interface SqlResult {
   /** PostgreSQL's command tag for the statement, such as `INSERT 0 1`. */
   readonly tag: string
   /** The number of affected rows. */
   readonly changed: number
   readonly columns?: readonly string[]
-  readonly rows?: readonly (readonly Value[])[]
+  readonly rows?: readonly (readonly SqlValue[])[]
   readonly notice?: string
   /** Only psql prints it. */
   readonly warning?: string
 }
 
-export function newDatabase(): Map<string, Table> {
+export function newDatabase(): Map<string, SqlTable> {
   return new Map()
 }
 
 export function copyContents({ databases, accounts }: Contents): Contents {
-  const copyTables = (tables: Map<string, Table>) =>
+  const copyTables = (tables: Map<string, SqlTable>) =>
     new Map([...tables].map(([name, table]) => [name, { ...table }]))
   return {
     databases: new Map([...databases].map(([name, tables]) => [name, copyTables(tables)])),
@@ -62,16 +62,16 @@ export function copyContents({ databases, accounts }: Contents): Contents {
 }
 
 /** Serializes databases as JSON, which leaves out the functions that evaluate defaults. */
-export function dump(databases: Databases): string {
-  const store = ({ sequence, ...table }: Table): StoredTable => ({ ...table, ...sequence })
+export function dump(databases: SqlDatabases): string {
+  const store = ({ sequence, ...table }: SqlTable): StoredTable => ({ ...table, ...sequence })
   return JSON.stringify(
     [...databases].map(([name, tables]) => [name, [...tables.values()].map(store)]),
   )
 }
 
-export function restore(text: string, parseDefault: (sql: string) => () => Value): Databases {
+export function restore(text: string, parseDefault: (sql: string) => () => SqlValue): SqlDatabases {
   const serialized = JSON.parse(text) as readonly (readonly [string, readonly StoredTable[]])[]
-  const restoreColumn = (column: Column): Column =>
+  const restoreColumn = (column: SqlColumn): SqlColumn =>
     column.defaultSql ? { ...column, initial: parseDefault(column.defaultSql) } : column
   const restoreTable = ({ last, ...table }: StoredTable) =>
     [

@@ -2,7 +2,7 @@
  * A token of a SQL statement (a keyword or identifier, a literal or a symbol), with its offset in
  * the statement.
  */
-export interface Token {
+export interface SqlToken {
   readonly kind: 'word' | 'text' | 'number' | 'sign' | 'end'
   /** The token's text without quotes. Unquoted keywords and identifiers are lowercased. */
   readonly text: string
@@ -17,8 +17,8 @@ const pattern =
  * Splits a SQL statement into tokens. With `isAnsi`, double quotes delimit identifiers. Otherwise
  * they delimit strings, as in MySQL.
  */
-export function tokenizeSql(sql: string, isAnsi: boolean): readonly Token[] {
-  const tokens: Token[] = []
+export function tokenizeSql(sql: string, isAnsi: boolean): readonly SqlToken[] {
+  const tokens: SqlToken[] = []
   for (const match of sql.matchAll(pattern)) {
     const [raw, text, quoted, number, word, symbol] = match
     const at = match.index

@@ -4,7 +4,7 @@ import { type GapRecorder, ignoredGap } from '../../../std/gap'
 import type { TransactionStatus } from '../servers/sessions'
 import { abortedError, refuseSql, throwSqlError } from './error'
 import { mergeContents } from './merge'
-import { type Contents, copyContents, type Result } from './tables'
+import { type Contents, copyContents, type SqlResult } from './tables'
 import { tokenizeSql } from './tokens'
 
 export interface TransactionHost extends GapRecorder {
@@ -67,7 +67,7 @@ export class Transactions {
   }
 
   /** Runs a statement. Unless it controls transactions, `execute` applies it to the contents. */
-  run(sql: string, execute: (contents: Contents) => Result): Result {
+  run(sql: string, execute: (contents: Contents) => SqlResult): SqlResult {
     const { isMysql } = this.#host
     const tokens = tokenizeSql(sql, !isMysql)
     const words = tokens.map(({ text }) => text.toLowerCase()).join(' ')
@@ -103,7 +103,7 @@ export class Transactions {
     return { base: committed, own: committed, isImplicit: false, isAborted: false }
   }
 
-  #begin(tag: string): Result {
+  #begin(tag: string): SqlResult {
     if (this.#host.isMysql) this.#commit()
     if (this.#open?.isImplicit === false)
       return { tag, changed: 0, warning: 'there is already a transaction in progress' }
@@ -111,7 +111,7 @@ export class Transactions {
     return { tag, changed: 0 }
   }
 
-  #end(wantsCommit: boolean): Result {
+  #end(wantsCommit: boolean): SqlResult {
     const hasBegun = this.#open?.isImplicit === false
     const commits = wantsCommit && !this.#open?.isAborted
     if (commits) this.#commit()

@@ -1,22 +1,22 @@
 import { compareText } from '../../../std/go-text'
 import { likeMatcher } from '../../../std/regex/glob'
-import type { Session, Sessions } from '../servers/sessions'
+import type { ClientSession, Sessions } from '../servers/sessions'
 import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
 
-export type Value = string | number | boolean | null
+export type SqlValue = string | number | boolean | null
 
 /**
  * A row's values, keyed by every name that a statement can use for a column, such as `id` and
  * `t.id`.
  */
-export type Row = ReadonlyMap<string, Value>
+export type SqlRow = ReadonlyMap<string, SqlValue>
 
 /**
  * A compiled SQL expression, which computes a value for a row. Aggregate functions such as `count`
  * use all rows of the row's group.
  */
-export type Expression = (row: Row, group: readonly Row[]) => Value
+export type SqlExpression = (row: SqlRow, group: readonly SqlRow[]) => SqlValue
 
 /** The server and session values that SQL functions such as `version()` and `user()` return. */
 export interface SqlContext {
@@ -27,15 +27,15 @@ export interface SqlContext {
   readonly now: () => string
   readonly isMysql: boolean
   /** Returns a MySQL system variable, such as `hostname`. Undefined if it isn't simulated. */
-  readonly variable?: (name: string) => Value | undefined
+  readonly variable?: (name: string) => SqlValue | undefined
   readonly sessions: Sessions
   /** The client's session. Undefined in an init script. */
-  readonly client: Session | undefined
+  readonly client: ClientSession | undefined
 }
 
-type SqlFunction = (values: readonly Value[], context: SqlContext) => Value
+type SqlFunction = (values: readonly SqlValue[], context: SqlContext) => SqlValue
 
-const text = (value: Value | undefined) =>
+const text = (value: SqlValue | undefined) =>
   value === null || value === undefined ? '' : String(value)
 
 const sleep: SqlFunction = ([time], { client, isMysql }) => {
@@ -70,32 +70,32 @@ const constants: { readonly [name: string]: string } = {
   current_user: 'user',
 }
 
-function aggregate(name: string, inner: Expression | undefined): Expression | undefined {
-  const valuesOf = (group: readonly Row[]) =>
+function aggregate(name: string, inner: SqlExpression | undefined): SqlExpression | undefined {
+  const valuesOf = (group: readonly SqlRow[]) =>
     group.map((row) => (inner ? inner(row, group) : 1)).filter((value) => value !== null)
-  const sum = (values: readonly Value[]) =>
+  const sum = (values: readonly SqlValue[]) =>
     values.reduce<number>((total, value) => total + Number(value), 0)
-  const kinds: { readonly [name: string]: (values: readonly Value[]) => Value } = {
+  const kinds: { readonly [name: string]: (values: readonly SqlValue[]) => SqlValue } = {
     avg: (values) => (values.length === 0 ? null : sum(values) / values.length),
     count: (values) => values.length,
     max: (values) =>
-      values.reduce<Value>((a, b) => (a === null || compare(b, a) > 0 ? b : a), null),
+      values.reduce<SqlValue>((a, b) => (a === null || compare(b, a) > 0 ? b : a), null),
     min: (values) =>
-      values.reduce<Value>((a, b) => (a === null || compare(b, a) < 0 ? b : a), null),
+      values.reduce<SqlValue>((a, b) => (a === null || compare(b, a) < 0 ? b : a), null),
     sum: (values) => (values.length === 0 ? null : sum(values)),
   }
   const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined
   return kind && ((_, group) => kind(valuesOf(group)))
 }
 
-export function compare(a: Value, b: Value): number {
+export function compare(a: SqlValue, b: SqlValue): number {
   if (a === b) return 0
   const [x, y] = [Number(a), Number(b)]
   if (a !== '' && b !== '' && !Number.isNaN(x) && !Number.isNaN(y)) return x - y
   return compareText(String(a), String(b))
 }
 
-function like(value: Value, pattern: Value, ignoresCase: boolean): boolean {
+function like(value: SqlValue, pattern: SqlValue, ignoresCase: boolean): boolean {
   return likeMatcher(text(pattern), ignoresCase)(text(value))
 }
 
@@ -121,7 +121,7 @@ export class ExpressionParser {
     this.#context = context
   }
 
-  parse(): Expression {
+  parse(): SqlExpression {
     let left = this.#and()
     while (this.#parser.take('or')) {
       const [a, b] = [left, this.#and()]
@@ -130,7 +130,7 @@ export class ExpressionParser {
     return left
   }
 
-  #and(): Expression {
+  #and(): SqlExpression {
     let left = this.#not()
     while (this.#parser.take('and')) {
       const [a, b] = [left, this.#not()]
@@ -139,13 +139,13 @@ export class ExpressionParser {
     return left
   }
 
-  #not(): Expression {
+  #not(): SqlExpression {
     if (!this.#parser.take('not')) return this.#comparison()
     const inner = this.#not()
     return (row, group) => !inner(row, group)
   }
 
-  #comparison(): Expression {
+  #comparison(): SqlExpression {
     const parser = this.#parser
     const left = this.#sum()
     if (parser.take('is')) {
@@ -154,7 +154,7 @@ export class ExpressionParser {
       return (row, group) => (left(row, group) === null) !== isNegated
     }
     const isNegated = parser.take('not')
-    const negateIfNeeded = (test: Expression): Expression =>
+    const negateIfNeeded = (test: SqlExpression): SqlExpression =>
       isNegated ? (row, group) => !test(row, group) : test
     const ignoresCase = parser.peek.text === 'ilike' || this.#context.isMysql
     if (parser.take('like') || parser.take('ilike')) {
@@ -190,7 +190,7 @@ export class ExpressionParser {
     }
   }
 
-  #sum(): Expression {
+  #sum(): SqlExpression {
     let left = this.#product()
     for (;;) {
       const operator = this.#parser.peek.text
@@ -207,7 +207,7 @@ export class ExpressionParser {
     }
   }
 
-  #product(): Expression {
+  #product(): SqlExpression {
     let left = this.#atom()
     for (;;) {
       const operator = this.#parser.peek.text
@@ -229,7 +229,7 @@ export class ExpressionParser {
     }
   }
 
-  #atom(): Expression {
+  #atom(): SqlExpression {
     const parser = this.#parser
     const token = parser.next()
     let value = this.#primary(token)
@@ -243,7 +243,7 @@ export class ExpressionParser {
     return value
   }
 
-  #primary(token: SqlParser['peek']): Expression {
+  #primary(token: SqlParser['peek']): SqlExpression {
     const parser = this.#parser
     const { kind, text: name, at } = token
     if (kind === 'text') return () => name
@@ -276,7 +276,7 @@ export class ExpressionParser {
     }
   }
 
-  #call(name: string): Expression {
+  #call(name: string): SqlExpression {
     const parser = this.#parser
     const isStar = parser.take('*')
     parser.take('distinct')

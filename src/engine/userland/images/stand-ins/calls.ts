@@ -2,7 +2,7 @@
 
 import type { Container } from '../../../api/generated/core-v1'
 import type { Behavior } from '../../../lab/calls/behavior'
-import type { Call, Services } from '../../../lab/calls/call'
+import type { ServiceCall, Services } from '../../../lab/calls/call'
 import { callsByItself, findCalls } from '../../../lab/calls/find-calls'
 import { isDatabase, wordsOf } from '../../../lab/calls/keys'
 import { isOtherProtocol } from '../../../lab/calls/protocol-ports'
@@ -106,7 +106,7 @@ class StandInCalls {
   /** The pools of the databases that it calls, by host and port. */
   readonly #pools = new Map<string, ConnectionPool>()
   /** The calls for the latest list of Services. */
-  #found: { readonly services: Services; readonly calls: readonly Call[] } | undefined
+  #found: { readonly services: Services; readonly calls: readonly ServiceCall[] } | undefined
 
   constructor(computer: Computer, standIn: StandIn) {
     this.#computer = computer
@@ -125,7 +125,7 @@ class StandInCalls {
     return callsByItself(this.#standIn.caller, this.#standIn.services())
   }
 
-  get #calls(): readonly Call[] {
+  get #calls(): readonly ServiceCall[] {
     const services = this.#standIn.services()
     if (this.#found?.services !== services) {
       const all = findCalls(this.#standIn.caller, services)
@@ -153,7 +153,7 @@ class StandInCalls {
     this.#computer.sleep(ownCallsPeriod).onDone(() => this.#fillPools())
   }
 
-  #poolOf({ host, port }: Call): ConnectionPool | undefined {
+  #poolOf({ host, port }: ServiceCall): ConnectionPool | undefined {
     const { connections } = this.#behavior
     if (!connections || !(isOtherProtocol(port ?? 0) || isDatabase(wordsOf(host), port)))
       return undefined
@@ -220,7 +220,7 @@ class StandInCalls {
   }
 
   /** Makes a call, and repeats it at once after a failure, as often as the behavior allows. */
-  #call(call: Call, { stop, chain, retry }: Attempt, onEnd: OnCallEnd): void {
+  #call(call: ServiceCall, { stop, chain, retry }: Attempt, onEnd: OnCallEnd): void {
     const { retries = 0 } = this.#behavior
     const connection = this.#poolOf(call)?.next()
     this.#send(call, { chain: chain.from(stop), connection }, (failure) => {
@@ -231,7 +231,7 @@ class StandInCalls {
     })
   }
 
-  #send(call: Call, { chain, connection, isConnectOnly = false }: Sending, onEnd: OnCallEnd): void {
+  #send(call: ServiceCall, { chain, connection, isConnectOnly = false }: Sending, onEnd: OnCallEnd): void {
     const { host, port = 80, isOptional, source } = call
     const { timeout = responseTimeout } = this.#behavior
     const request: HttpRequest = {

@@ -1,7 +1,7 @@
 import { guessedGap } from '../../../std/gap'
 import type { HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
-import { GoFlags, type Routes, reportBindError } from '../servers/go'
+import { GoFlags, type GoRoutes, reportBindError } from '../servers/go'
 import { pathOf, textResponse } from '../servers/http'
 import { Server, simulateStartup } from '../servers/server'
 import { standInResponse } from './stand-in-page'
@@ -11,7 +11,7 @@ export interface HealthOnlyOptions {
   /** The default ports, or a function that reads them from the command line. */
   readonly ports: readonly number[] | ((flags: GoFlags) => readonly number[])
   /** The responses that are known, keyed by exact path. */
-  readonly routes?: Routes
+  readonly routes?: GoRoutes
   /** What the real program does and this one doesn't, as in "it doesn't …". */
   readonly omits: string
   /** The status of the response to any other path. Defaults to 200. */

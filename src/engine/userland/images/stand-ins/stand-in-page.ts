@@ -1,6 +1,6 @@
 // The page that a browser gets from a server whose real program or interface isn't simulated.
 
-import type { Call } from '../../../lab/calls/call'
+import type { ServiceCall } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Computer } from '../../shell/process'
@@ -57,7 +57,7 @@ ${calls.length > 0 ? `<p><b>Calls</b> ${escapeHtml(calls.map(callText).join(', '
 
 export const noInterfaceNote = "Kubarium doesn't simulate this app's web interface."
 
-function callText({ host, port, isOptional, source, target }: Call): string {
+function callText({ host, port, isOptional, source, target }: ServiceCall): string {
   const address = port === undefined ? host : `${host}:${port}`
   if (target.type === 'not simulated') return `${address} (not simulated)`
   const marks = [source.type !== 'annotation' && 'guessed', isOptional && 'optional'].filter(

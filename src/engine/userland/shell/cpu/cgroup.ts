@@ -7,7 +7,7 @@ import { type Micros, millis } from '../../../sim/time'
 import { Bandwidth } from './bandwidth'
 import { Meter } from './meter'
 import { MovingAverages, pressureDecay } from './moving-averages'
-import type { CpuScheduler, ParentCgroup, Runnable } from './scheduler'
+import type { CpuScheduler, ParentCgroup, RunnableGroup } from './scheduler'
 
 export interface CpuSettings {
   readonly parent: ParentCgroup
@@ -42,7 +42,7 @@ export const newWork = (time: Micros, cpus = 1): Work => ({
 const chargeMax: Micros = millis(2)
 
 /** A group of processes with a weight and a limit. Its work shares what the scheduler grants. */
-export class Cgroup implements Runnable {
+export class Cgroup implements RunnableGroup {
   readonly scheduler: CpuScheduler
   readonly usage: Meter
   readonly bandwidth: Bandwidth

@@ -16,7 +16,7 @@ export interface ParentCgroup {
 }
 
 /** A cgroup with runnable work. Its `demand` is in CPUs, after its limit. */
-export interface Runnable extends Claim {
+export interface RunnableGroup extends Claim {
   readonly parent: ParentCgroup
   /** Sets the CPUs that the cgroup's work gets from now on. */
   grant(now: Micros, cpus: number): void
@@ -35,7 +35,7 @@ export class CpuScheduler {
   /** The CPU time that the machine has used since it booted. */
   readonly usage: Meter
   readonly load = new MovingAverages(loadDecay)
-  readonly #runnable = new Set<Runnable>()
+  readonly #runnable = new Set<RunnableGroup>()
   /** The millicores that daemons and idle containers use. */
   #idleMillis = 0
   /** The CPUs that are granted to runnable work. */
@@ -61,7 +61,7 @@ export class CpuScheduler {
   }
 
   /** Divides the CPUs again, because a cgroup's demand or weight has changed. */
-  update(now: Micros, cgroup: Runnable): void {
+  update(now: Micros, cgroup: RunnableGroup): void {
     if (cgroup.demand > 0) this.#runnable.add(cgroup)
     else if (this.#runnable.delete(cgroup)) cgroup.grant(now, 0)
     this.allocate(now)

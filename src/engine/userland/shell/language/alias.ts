@@ -1,7 +1,7 @@
 import type { Command } from 'unbash'
 import type { Task } from '../../../sim/task'
 import type { Shell } from './shell'
-import { Source } from './source'
+import { ShellSource } from './source'
 
 /**
  * Returns a task that runs a command with its alias substituted for its name. Undefined if no alias
@@ -20,7 +20,7 @@ export function expandAlias(shell: Shell, node: Command): Task<number> | undefin
       ? text.slice(name.end, next.pos) + second.text + text.slice(next.end, node.end)
       : text.slice(name.end, node.end)
   const expanded = text.slice(node.pos, name.pos) + alias.text + after
-  const source = new Source(expanded, shell.line - 1)
+  const source = new ShellSource(expanded, shell.line - 1)
   return (function* () {
     shell.expandingAliases.add(name.value)
     try {

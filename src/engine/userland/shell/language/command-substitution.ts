@@ -5,7 +5,7 @@ import { errorText } from '../../files/errno'
 import { pipeStreams } from './descriptors'
 import { fork } from './fork'
 import type { Shell } from './shell'
-import { Source } from './source'
+import { ShellSource } from './source'
 
 /** The most output that a command substitution may capture. */
 const bytesMax = 16 << 20
@@ -18,7 +18,7 @@ export function* substituteCommand(shell: Shell, { script }: CommandExpansionPar
   const [from, to] = pipeStreams()
   from.retain()
   to.retain()
-  const source = script.source === undefined ? shell.source : new Source(script.source)
+  const source = script.source === undefined ? shell.source : new ShellSource(script.source)
   const run = (subshell: Shell) => {
     // Unlike the other shells, bash turns `set -e` off in a substitution.
     const { dialect, options } = subshell

@@ -1,7 +1,7 @@
 import type { Task } from '../../../sim/task'
 import { FunctionReturn, Interrupted, LoopControl, ShellError, ShellExit } from './control'
 import type { Shell } from './shell'
-import type { Source } from './source'
+import type { ShellSource } from './source'
 import { formatSyntaxError, type ShellSyntaxError } from './syntax'
 
 /**
@@ -39,7 +39,7 @@ export function* handleThrown(shell: Shell, thrown: unknown): Task<number> {
 
 export function* reportSyntaxError(
   shell: Shell,
-  source: Source,
+  source: ShellSource,
   error: ShellSyntaxError,
 ): Task<void> {
   const { dialect, isInteractive, mode, nestedName } = shell

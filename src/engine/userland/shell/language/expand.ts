@@ -5,7 +5,7 @@ import { losslessTextOf } from '../../../std/bytes'
 import { interpretEscapes } from '../programs/shell/escapes'
 import { expandBraces } from './braces'
 import { substituteCommand } from './command-substitution'
-import { type Field, Fields } from './fields'
+import { type ShellField, FieldBuilder } from './fields'
 import { expandPathnames } from './glob'
 import { expandParameter } from './parameter'
 import { openProcessSubstitution } from './process-substitution'
@@ -30,7 +30,7 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
         args.push(braceWord.text)
         continue
       }
-      const fields = new Fields(shell.separators)
+      const fields = new FieldBuilder(shell.separators)
       // Bash also expands `~` in an argument that has the form of an assignment.
       const isAssignment = shell.dialect === 'bash' && /^\w+=~/.test(braceWord.text)
       yield* expandInto(shell, braceWord, fields, unquoted, isAssignment)
@@ -75,13 +75,13 @@ export function* expandHereText(shell: Shell, text: string): Task<string> {
 }
 
 export function* expandParts(shell: Shell, parts: readonly WordPart[]): Task<string> {
-  const fields = new Fields('', false)
+  const fields = new FieldBuilder('', false)
   for (const part of parts) yield* expandPart(shell, part, fields, quoted)
   return fields.currentField().text
 }
 
-function* expandToField(shell: Shell, word: Word, isAssignment: boolean): Task<Field> {
-  const fields = new Fields('', false)
+function* expandToField(shell: Shell, word: Word, isAssignment: boolean): Task<ShellField> {
+  const fields = new FieldBuilder('', false)
   yield* expandInto(shell, word, fields, unquoted, isAssignment)
   return fields.currentField()
 }
@@ -89,7 +89,7 @@ function* expandToField(shell: Shell, word: Word, isAssignment: boolean): Task<F
 export function* expandInto(
   shell: Shell,
   word: Word,
-  fields: Fields,
+  fields: FieldBuilder,
   context = unquoted,
   isAssignment = false,
 ): Task<void> {
@@ -117,7 +117,7 @@ export function* expandInto(
 function* expandPart(
   shell: Shell,
   part: WordPart,
-  fields: Fields,
+  fields: FieldBuilder,
   context: ExpansionContext,
 ): Task<void> {
   switch (part.type) {
@@ -170,7 +170,7 @@ function* expandBetween(
   shell: Shell,
   [open, close]: readonly [string, string],
   parts: readonly WordPart[],
-  fields: Fields,
+  fields: FieldBuilder,
 ): Task<void> {
   fields.addLiteral(open)
   for (const part of parts) yield* expandPart(shell, part, fields, unquoted)
@@ -195,7 +195,7 @@ interface LiteralOptions {
 }
 
 /** Adds unquoted literal text, with tilde expansion and backslash escapes. */
-function addLiteralText(shell: Shell, text: string, fields: Fields, options: LiteralOptions): void {
+function addLiteralText(shell: Shell, text: string, fields: FieldBuilder, options: LiteralOptions): void {
   const add = (part: string) =>
     options.setting.isSplit ? fields.addExpanded(part) : fields.addLiteral(part)
   let rest = text

@@ -1,7 +1,7 @@
 import { escapePattern } from './pattern'
 
 /** One field: a word that results from expansion and field splitting. */
-export interface Field {
+export interface ShellField {
   readonly text: string
   /** The field as a pattern, with quoted characters escaped. */
   readonly pattern: string
@@ -20,11 +20,11 @@ const wildcard = /[*?[]|[+@!]\(/
  * Assembles fields from the expanded parts of a word, and splits unquoted expansions at IFS
  * characters.
  */
-export class Fields {
+export class FieldBuilder {
   readonly #ifs: string
   /** Whether field splitting is on. Without it, all parts form one field. */
   readonly #splits: boolean
-  readonly #fields: Field[] = []
+  readonly #fields: ShellField[] = []
   #text = ''
   #pieces: Piece[] = []
   #isPattern = false
@@ -94,7 +94,7 @@ export class Fields {
     else if (this.#isStarted) this.#push()
   }
 
-  end(): readonly Field[] {
+  end(): readonly ShellField[] {
     if (this.#isStarted) this.#push()
     return this.#fields
   }
@@ -103,7 +103,7 @@ export class Fields {
    * Returns the field being assembled from the shell word. Without field splitting, it is the
    * word's whole expansion.
    */
-  currentField(): Field {
+  currentField(): ShellField {
     const pieces = this.#pieces
     return {
       text: this.#text,

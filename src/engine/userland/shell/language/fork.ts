@@ -1,12 +1,12 @@
 import type { Task } from '../../../sim/task'
 import type { Process, ProcessImage } from '../process'
 import type { ProcessStartOptions } from '../process-table'
-import type { RunningProcess } from '../running-process'
+import type { UnixProcess } from '../running-process'
 import type { Descriptors, Stream } from './descriptors'
 import { handleThrown } from './errors'
 import type { Shell } from './shell'
 
-export type Body = (shell: Shell) => Task<number>
+export type SubshellBody = (shell: Shell) => Task<number>
 
 interface ForkOptions {
   /** The file descriptors that the child gets instead of the shell's. */
@@ -18,9 +18,9 @@ interface ForkOptions {
 /** Forks a subshell: a process that runs `body` with a copy of the shell's state. */
 export function fork(
   shell: Shell,
-  body: Body,
+  body: SubshellBody,
   { streams = [], group }: ForkOptions = {},
-): RunningProcess {
+): UnixProcess {
   const child = shell.copy()
   for (const [number, stream] of streams) child.descriptors.set(number, stream)
   const { args, variables, style } = shell.process
@@ -40,7 +40,7 @@ export function fork(
 export function startProgram(
   shell: Shell,
   image: Pick<ProcessImage, 'program' | 'args' | 'style'>,
-): RunningProcess {
+): UnixProcess {
   const isJob = shell.options.has('monitor')
   return spawnChild(shell, shell.descriptors.copy(), {
     ...image,
@@ -58,7 +58,7 @@ type Image = Pick<
   'program' | 'args' | 'variables' | 'style' | 'group' | 'isFork'
 >
 
-function spawnChild(shell: Shell, descriptors: Descriptors, image: Image): RunningProcess {
+function spawnChild(shell: Shell, descriptors: Descriptors, image: Image): UnixProcess {
   const { computer, pid, files, terminal } = shell.process
   const { processes } = computer
   const { group } = image
@@ -100,7 +100,7 @@ export function* inForeground(
  * Runs `body` as the main task of a shell, then the EXIT trap, however the body ends. Returns the
  * shell's exit code.
  */
-export function* runToExit(shell: Shell, process: Process, body: Body): Task<number> {
+export function* runToExit(shell: Shell, process: Process, body: SubshellBody): Task<number> {
   shell.process = process
   let code: number
   try {

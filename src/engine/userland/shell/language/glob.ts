@@ -1,5 +1,5 @@
 import type { UserFiles } from '../../files/file-system'
-import type { Field } from './fields'
+import type { ShellField } from './fields'
 import { matchEnds, parsePattern } from './pattern'
 import type { Shell } from './shell'
 
@@ -9,7 +9,7 @@ import type { Shell } from './shell'
  */
 export function expandPathnames(
   { dialect, files, options }: Shell,
-  field: Field,
+  field: ShellField,
 ): readonly string[] {
   const paths = matchingPaths(files, field.pattern, dialect !== 'bash')
   return paths.length > 0 || options.has('nullglob') ? paths : [field.text]

@@ -1,10 +1,10 @@
-import type { RunningProcess } from '../running-process'
+import type { UnixProcess } from '../running-process'
 
 /** A background job: the processes started by one `&`. */
 export interface Job {
   readonly number: number
   /** The job's processes in pipeline order. The job's exit code is that of the last process. */
-  readonly processes: readonly RunningProcess[]
+  readonly processes: readonly UnixProcess[]
   /** The job's command as it was written. */
   readonly text: string
 }
@@ -14,8 +14,8 @@ export function isDone(job: Job): boolean {
 }
 
 /** The last process of a job, whose PID `$!` expands to. */
-export function lastProcessOf(job: Job): RunningProcess {
-  return job.processes.at(-1) as RunningProcess
+export function lastProcessOf(job: Job): UnixProcess {
+  return job.processes.at(-1) as UnixProcess
 }
 
 /** How many exit codes of finished background processes a shell keeps for `wait`. */
@@ -35,7 +35,7 @@ export class Jobs {
     return this.#all.at(-1)
   }
 
-  add(processes: readonly RunningProcess[], text: string): Job {
+  add(processes: readonly UnixProcess[], text: string): Job {
     const number = Math.max(0, ...this.#all.map((job) => job.number)) + 1
     const job: Job = { number, processes, text }
     this.#all = [...this.#all, job]

@@ -2,7 +2,7 @@ import type { ParameterExpansionPart, ParameterOperation, SimpleExpansionPart, W
 import type { Task } from '../../../sim/task'
 import { ShellError } from './control'
 import type { ExpansionContext } from './expand'
-import type { Fields } from './fields'
+import type { FieldBuilder } from './fields'
 import { applyStringOperation } from './parameter-text'
 import type { Shell } from './shell'
 import { elementsOf } from './variables'
@@ -23,7 +23,7 @@ interface Value {
 export function* expandParameter(
   shell: Shell,
   part: SimpleExpansionPart | ParameterExpansionPart,
-  fields: Fields,
+  fields: FieldBuilder,
   context: ExpansionContext,
 ): Task<void> {
   if (part.type === 'SimpleExpansion') {
@@ -124,7 +124,7 @@ interface DefaultExpansion {
 function* expandDefault(
   shell: Shell,
   { part, value, operation }: DefaultExpansion,
-  fields: Fields,
+  fields: FieldBuilder,
   context: ExpansionContext,
 ): Task<void> {
   const { operator, operand } = operation
@@ -189,7 +189,7 @@ function sliceValue(shell: Shell, value: Value, from: number, count: number | un
   return value.list ? all.slice(start, end) : [(all[0] ?? '').slice(start, end)]
 }
 
-function addAll(shell: Shell, value: Value, fields: Fields, context: ExpansionContext): void {
+function addAll(shell: Shell, value: Value, fields: FieldBuilder, context: ExpansionContext): void {
   const { strings, list } = value
   if (list === '*' && context.isQuoted) {
     fields.addQuoted(strings.join(shell.variables.text('IFS')?.slice(0, 1) ?? ' '))

@@ -116,11 +116,11 @@ function parseSet(text: string, from: number) {
  */
 const stepsMax = 30_000_000
 
-export interface Budget {
+export interface MatchBudget {
   steps: number
 }
 
-export function newBudget(): Budget {
+export function newBudget(): MatchBudget {
   return { steps: stepsMax }
 }
 
@@ -150,7 +150,7 @@ export function matchEnds(
   return positions
 }
 
-function groupEnds({ kind, choices }: Group, text: string, from: number, budget: Budget) {
+function groupEnds({ kind, choices }: Group, text: string, from: number, budget: MatchBudget) {
   const once = (position: number) =>
     choices.flatMap((choice) => matchEnds(choice, text, position, budget))
   if (kind === '@') return once(from)

@@ -1,6 +1,6 @@
 import type { CommandNode, Coproc, PipeOperator, Statement } from 'unbash'
 import { type Task, wait } from '../../../sim/task'
-import type { RunningProcess } from '../running-process'
+import type { UnixProcess } from '../running-process'
 import { noInput } from '../streams'
 import { Interrupted } from './control'
 import { pipeStreams, Stream } from './descriptors'
@@ -21,7 +21,7 @@ export function* runPipeline(
   operators: readonly PipeOperator[],
 ): Task<number> {
   const processes = startStages(shell, { nodes, operators, isBackground: false })
-  const last = processes.at(-1) as RunningProcess
+  const last = processes.at(-1) as UnixProcess
   yield* inForeground(shell, last.group, function* () {
     for (const process of processes) yield* wait(process.exited)
     return 0
@@ -73,8 +73,8 @@ export function startCoprocess(shell: Shell, node: Coproc): number {
   return 0
 }
 
-function startStages(shell: Shell, { nodes, operators, isBackground }: Stages): RunningProcess[] {
-  const processes: RunningProcess[] = []
+function startStages(shell: Shell, { nodes, operators, isBackground }: Stages): UnixProcess[] {
+  const processes: UnixProcess[] = []
   let previous: Stream | undefined
   let group: number | 'own' | undefined = shell.options.has('monitor') ? 'own' : undefined
   if (isBackground && !shell.options.has('monitor'))
@@ -128,7 +128,7 @@ const signalMessages: { readonly [signal: string]: string } = {
 }
 
 /** Prints the shell's message, such as `Killed`, for a command that a signal has terminated. */
-export function* reportSignalExit(shell: Shell, process: RunningProcess, text: string): Task<void> {
+export function* reportSignalExit(shell: Shell, process: UnixProcess, text: string): Task<void> {
   const { terminatedBy, pid } = process
   if (terminatedBy === 'INT' && shell.isInteractive) throw new Interrupted()
   const message = terminatedBy && signalMessages[terminatedBy]

@@ -26,7 +26,7 @@ import { resolveExternal } from './program'
 import { withRedirects } from './redirect'
 import { runSelect } from './select'
 import type { Shell } from './shell'
-import { Source } from './source'
+import { ShellSource } from './source'
 
 type Node = Statement['command'] | CommandNode | CompoundList
 
@@ -105,7 +105,7 @@ function* evaluateNode(shell: Shell, node: Node): Task<number> {
         // Ash and dash parse `((…))` as two nested subshells.
         const child = fork(shell, (forked) => {
           forked.isArithmetic = true
-          return forked.runText(new Source(node.body))
+          return forked.runText(new ShellSource(node.body))
         })
         return yield* checkStatus(shell, yield* wait(child.exited))
       }

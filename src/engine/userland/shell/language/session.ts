@@ -11,10 +11,10 @@ import { isDone } from './jobs'
 import { recordLine } from './line-recording'
 import { prompt } from './prompt'
 import type { Shell } from './shell'
-import { isComplete, parseSource, Source } from './source'
+import { isComplete, parseSource, ShellSource } from './source'
 
 /** Runs a complete script, up to the first line with a syntax error. */
-export function* runSource(shell: Shell, source: Source, isLast = false): Task<number> {
+export function* runSource(shell: Shell, source: ShellSource, isLast = false): Task<number> {
   shell.source = source
   const { statements, syntaxError } = parseSource(source, shell.dialect)
   // After a recoverable error, bash skips the rest of that line and continues with the next.
@@ -75,7 +75,7 @@ export function* runInput(shell: Shell): Task<number> {
     if (shell.options.has('history')) shell.history = addToHistory(shell.history, text)
     const typed = shell.isInteractive ? text.trim() : undefined
     if (typed !== undefined) shell.process.computer.onCommandLine?.(typed)
-    const source = new Source(text, linesBefore)
+    const source = new ShellSource(text, linesBefore)
     linesBefore += linesIn(text)
     text = ''
     const run = runInputCommand(shell, source)
@@ -109,7 +109,7 @@ function linesIn(text: string): number {
  * Runs one complete command from the input. Returns false if the shell must exit because of a
  * syntax error.
  */
-function* runInputCommand(shell: Shell, source: Source): Task<boolean> {
+function* runInputCommand(shell: Shell, source: ShellSource): Task<boolean> {
   try {
     yield* runSource(shell, source)
     const hasSyntaxError = parseSource(source, shell.dialect).syntaxError !== undefined

@@ -18,21 +18,21 @@ import {
   expandText,
   expandWords,
 } from './expand'
-import type { Fields } from './fields'
+import type { FieldBuilder } from './fields'
 import { emptyHistory } from './history'
 import { Jobs } from './jobs'
 import { type Dialect, formatShellMessage, type ShellMessage } from './messages'
 import { quoteForTrace } from './quoting'
 import { runNode, runStatements } from './run'
-import { parseSource, Source } from './source'
+import { parseSource, ShellSource } from './source'
 import { specialArray, specialParameter } from './special'
 import type { ShellSyntaxError } from './syntax'
 import { Traps } from './traps'
-import { type ArrayElements, highestIndex, Variables } from './variables'
+import { type ArrayElements, highestIndex, ShellVariables } from './variables'
 
 export interface ShellFunction {
   readonly body: Statement['command']
-  readonly source: Source
+  readonly source: ShellSource
   readonly text: string
 }
 
@@ -42,7 +42,7 @@ export interface Alias {
    * The script that defined the alias. Within that script, the alias applies only to lines after
    * `line`.
    */
-  readonly source: Source
+  readonly source: ShellSource
   readonly line: number
 }
 
@@ -61,7 +61,7 @@ export class Shell implements ArithmeticScope {
   /** The shell's name, `$0`. */
   name: string
   parameters: readonly string[] = []
-  variables = new Variables()
+  variables = new ShellVariables()
   functions = new Map<string, ShellFunction>()
   aliases = new Map<string, Alias>()
   /** The options registered with `complete`, by command name. */
@@ -119,7 +119,7 @@ export class Shell implements ArithmeticScope {
   depth = 0
   /** The number of shell commands that are currently running nested inside each other. */
   nesting = 0
-  source = new Source('')
+  source = new ShellSource('')
   position = 0
   /**
    * The exit code of the current command's last `$(…)`, which becomes the exit code of a command
@@ -185,7 +185,7 @@ export class Shell implements ArithmeticScope {
     return expandHereText(this, text)
   }
 
-  expandInto(word: Word, fields: Fields, context: ExpansionContext): Task<void> {
+  expandInto(word: Word, fields: FieldBuilder, context: ExpansionContext): Task<void> {
     return expandInto(this, word, fields, context)
   }
 
@@ -305,7 +305,7 @@ export class Shell implements ArithmeticScope {
    * Parses and runs nested shell code, such as the argument of `eval`, a trap's action or a sourced
    * file.
    */
-  *runText(source: Source): Task<number> {
+  *runText(source: ShellSource): Task<number> {
     const { statements, syntaxError } = parseSource(source, this.dialect)
     return yield* this.withSource(source, () => this.#runParsed(statements, syntaxError))
   }
@@ -342,7 +342,7 @@ export class Shell implements ArithmeticScope {
    * Runs a task with another source as the current one, as for a function body or the argument of
    * `eval`.
    */
-  *withSource(source: Source, run: () => Task<number>): Task<number> {
+  *withSource(source: ShellSource, run: () => Task<number>): Task<number> {
     const before = { source: this.source, position: this.position }
     if (this.depth >= depthMax) throw this.newError('tooDeep', String(depthMax), 2)
     this.depth++

@@ -4,7 +4,7 @@ import type { Dialect } from './messages'
 import { firstSyntaxError, type ShellSyntaxError } from './syntax'
 
 /** Shell source code: a script, a typed line or the argument of `eval`. */
-export class Source {
+export class ShellSource {
   readonly text: string
   /**
    * The number of input lines before this piece of shell code, which error messages add to their
@@ -38,7 +38,7 @@ export interface ParsedSource {
   readonly syntaxError: ShellSyntaxError | undefined
 }
 
-export function parseSource(source: Source, dialect: Dialect): ParsedSource {
+export function parseSource(source: ShellSource, dialect: Dialect): ParsedSource {
   const { text } = source
   const script = parse(text)
   const bashism = findBashism(dialect, script.commands, text)

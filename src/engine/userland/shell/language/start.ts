@@ -10,7 +10,7 @@ import type { Jobs } from './jobs'
 import type { Dialect } from './messages'
 import { runInput, runSource } from './session'
 import { Shell } from './shell'
-import { Source } from './source'
+import { ShellSource } from './source'
 import { registerInteractive } from './typing/interactive'
 
 const bashVersion = '5.2.15(1)-release'
@@ -37,7 +37,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
   // The functions that `export -f` has put into the environment.
   for (const [key, value] of dialect === 'bash' ? process.variables : []) {
     const [, name] = /^BASH_FUNC_([\w:.-]+)%%$/.exec(key) ?? []
-    if (name && value.startsWith('() ')) yield* runSource(shell, new Source(name + value))
+    if (name && value.startsWith('() ')) yield* runSource(shell, new ShellSource(name + value))
   }
   shell.traps.catchInterruptAsInit()
   const [first, ...rest] = invocation.operands
@@ -52,7 +52,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     const [name, ...parameters] = rest
     if (name !== undefined) shell.name = name
     shell.parameters = parameters
-    const source = new Source(first)
+    const source = new ShellSource(first)
     return yield* runToExit(shell, process, () => runSource(shell, source, true))
   }
   if (first !== undefined && !shell.options.has('-s')) {
@@ -127,7 +127,7 @@ function* runFile(shell: Shell, process: Process, path: string): Task<number> {
   }
   shell.name = path
   shell.mode = 'file'
-  const source = new Source(losslessTextOf(content.value))
+  const source = new ShellSource(losslessTextOf(content.value))
   return yield* runToExit(shell, process, () => runSource(shell, source))
 }
 
@@ -216,6 +216,6 @@ function* runStartupFiles(shell: Shell, isLogin: boolean): Task<void> {
       : [shell.variables.text('ENV') ?? '']
   for (const path of paths) {
     const content = path === '' ? undefined : shell.files.read(path)
-    if (content?.ok) yield* runSource(shell, new Source(losslessTextOf(content.value)))
+    if (content?.ok) yield* runSource(shell, new ShellSource(losslessTextOf(content.value)))
   }
 }

@@ -2,7 +2,7 @@ import { Future, type Task } from '../../../sim/task'
 import { type Signal, signalNumbers } from '../signals'
 import { Interrupted } from './control'
 import type { Shell } from './shell'
-import { Source } from './source'
+import { ShellSource } from './source'
 
 /** A shell's traps: the commands that it runs on exit, on a failed command and on signals. */
 export class Traps {
@@ -117,7 +117,7 @@ export class Traps {
     this.#shell.status = code
     this.#shell.conditionDepth = 0
     this.#shell.depth = 0
-    yield* this.#shell.runText(new Source(action))
+    yield* this.#shell.runText(new ShellSource(action))
     return code
   }
 
@@ -128,7 +128,7 @@ export class Traps {
     const { status } = shell
     this.#isRunning = name === 'ERR'
     try {
-      yield* shell.runText(new Source(action))
+      yield* shell.runText(new ShellSource(action))
     } finally {
       this.#isRunning = false
     }

@@ -18,7 +18,7 @@ const charactersMax = 64 << 20
  * The variables of a shell. Scope is dynamic: a function can access its callers' variables, and
  * shadows them with `local`.
  */
-export class Variables {
+export class ShellVariables {
   readonly #all: Map<string, Variable>
   readonly #shadowed: Map<string, Variable | undefined>[] = []
   #characters = 0
@@ -31,8 +31,8 @@ export class Variables {
     }
   }
 
-  copy(): Variables {
-    const copy = new Variables(this.#all)
+  copy(): ShellVariables {
+    const copy = new ShellVariables(this.#all)
     if (this.isInFunction) copy.enterFunction()
     return copy
   }

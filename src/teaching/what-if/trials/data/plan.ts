@@ -8,7 +8,7 @@ import {
   isWithin,
   locateData,
   mountsOf,
-  type Server,
+  type DatabaseServer,
   settingOf,
   settingsText,
 } from '#engine/lab/calls/data-directory'
@@ -18,19 +18,19 @@ import { isStandIn } from '#engine/lab/calls/stand-in-images'
 import { findServer, isClient } from '#engine/lab/calls/store-products'
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { groupBy } from '#engine/std/group-by'
-import type { DataLoss, Store } from '../../databases'
+import type { DataLoss, DataStore } from '../../databases'
 import { nameOf } from '../../report'
 import { type AppObjects, workloadIdOf } from '../app-objects'
 import { explainLoss } from './loss-text'
-import { clientScripts, fileScripts, type Scripts } from './scripts'
+import { clientScripts, fileScripts, type DataScripts } from './scripts'
 
-export interface Plan {
-  readonly store: Store
+export interface DataPlan {
+  readonly store: DataStore
   /** One for each pod. Undefined if nothing is written. The first scripts that work are used. */
   readonly writes?: readonly {
     readonly pod: Pod
     readonly value: string
-    readonly choices: readonly Scripts[]
+    readonly choices: readonly DataScripts[]
     readonly loss: DataLoss
   }[]
 }
@@ -47,12 +47,12 @@ interface Context {
 const replication =
   /(replica|slave)of|_MODE=(slave|replica|secondary)|replSet|pg_basebackup|wsrep|seed(s|_hosts)|cluster[-_](enabled|formation)|initial.cluster|ZOO\w*_SERVERS|(BROKER|NODE)_ID/i
 
-export const unchecked = (store: Store, reason: string): Store => ({
+export const unchecked = (store: DataStore, reason: string): DataStore => ({
   ...store,
   note: `The data of ${nameOf(store.workload)} wasn't checked, because ${reason}.`,
 })
 
-export function planRecords(context: Context): readonly Plan[] {
+export function planRecords(context: Context): readonly DataPlan[] {
   const { objects } = context
   const live = objects.pods
     .all()
@@ -60,7 +60,7 @@ export function planRecords(context: Context): readonly Plan[] {
   const all = [...groupBy(live, workloadIdOf)]
     .filter(([id]) => !isSystemNamespace(id.split('/')[0]) && !id.includes('/Job/'))
     .map(([workload, pods]) => ({ workload, pods, ...inspect(pods[0] as Pod, objects) }))
-  return all.flatMap(({ workload, pods, server, hasDatabasePort }): Plan[] => {
+  return all.flatMap(({ workload, pods, server, hasDatabasePort }): DataPlan[] => {
     if (!server) {
       const store = unchecked({ workload, role: 'database' }, 'its image is unknown')
       return hasDatabasePort ? [{ store }] : []
@@ -121,7 +121,7 @@ function inspect(pod: Pod, objects: AppObjects) {
 }
 
 /** Redis is a cache if its persistence is off, or if neither a setting nor a volume asks for it. */
-function isCache({ spec }: Pod, server: Server): boolean {
+function isCache({ spec }: Pod, server: DatabaseServer): boolean {
   const { product, container } = server
   if (product.family !== 'redis') return product.role === 'cache'
   const appendOnly = settingOf(server, 'appendonly|AOF_ENABLED')
@@ -132,13 +132,13 @@ function isCache({ spec }: Pod, server: Server): boolean {
 }
 
 /** Whether RabbitMQ's node name, which is part of its data directory, changes with each pod. */
-function isNamedAfterPod({ spec }: Pod, server: Server): boolean {
+function isNamedAfterPod({ spec }: Pod, server: DatabaseServer): boolean {
   if (server.product.family !== 'rabbitmq' || isBitnami(server.container) || spec.hostname)
     return false
   return !/NODENAME=.*@\w|MNESIA_DIR=/.test(settingsText(server))
 }
 
-function planRecord(pod: Pod, server: Server, { objects, value, isCopy }: Context): Plan {
+function planRecord(pod: Pod, server: DatabaseServer, { objects, value, isCopy }: Context): DataPlan {
   const { product, container } = server
   const workload = workloadIdOf(pod)
   const directory = locateData(pod.spec, server)
@@ -162,7 +162,7 @@ function planRecord(pod: Pod, server: Server, { objects, value, isCopy }: Contex
       hostPaths,
     }
   const role = product.role ?? 'database'
-  const store: Store = { workload, role, container: container.name, ...(place && { place }) }
+  const store: DataStore = { workload, role, container: container.name, ...(place && { place }) }
   if (product.isVolatile) return { store: unchecked(store, 'it may keep messages only in memory') }
 
   // The simulated servers ignore most settings that move their data, but not `PGDATA`.

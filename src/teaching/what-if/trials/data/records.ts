@@ -2,11 +2,11 @@
 import type { Pod } from '#engine/api/generated/core-v1'
 import { seconds } from '#engine/sim/time'
 import { formatCommandLine } from '#engine/std/command-line'
-import type { DataLoss, Store } from '../../databases'
+import type { DataLoss, DataStore } from '../../databases'
 import type { AppObjects } from '../app-objects'
 import type { TrialHost } from '../host'
 import type { PodHistory } from '../pod-history'
-import { type Plan, planRecords, unchecked } from './plan'
+import { type DataPlan, planRecords, unchecked } from './plan'
 
 /** The experiment's own shell may still be blocked by a drain. */
 const session = 'what-if-data'
@@ -15,24 +15,24 @@ const connectAttemptsMax = 20
 const connectInterval = seconds(3)
 const notListening = /Connection refused|ECONNREFUSED|Can't connect|starting up/
 
-export const serverStatusOf = ({ status }: Pod, { container }: Store) =>
+export const serverStatusOf = ({ status }: Pod, { container }: DataStore) =>
   status?.containerStatuses?.find(({ name }) => name === container)
 
 /** Returns all stores of a running app. It uses only recorded inputs, so a replay has the records. */
 export async function writeRecords(
   host: TrialHost,
   objects: AppObjects,
-): Promise<readonly Store[]> {
+): Promise<readonly DataStore[]> {
   const { sim, spec } = host.cluster
   // The time keeps the record of an earlier call from counting.
   const value = `written-at-${sim.now}`
-  const stores: Store[] = []
+  const stores: DataStore[] = []
   for (const plan of planRecords({ objects, value, isCopy: spec.nodes !== undefined }))
     stores.push(await writeRecord(host, plan))
   return stores
 }
 
-async function writeRecord(host: TrialHost, { store, writes = [] }: Plan): Promise<Store> {
+async function writeRecord(host: TrialHost, { store, writes = [] }: DataPlan): Promise<DataStore> {
   let result = store
   for (const { pod, value, choices, loss } of writes) {
     const { state, containerID: containerId } = serverStatusOf(pod, store) ?? {}
@@ -53,7 +53,7 @@ async function writeRecord(host: TrialHost, { store, writes = [] }: Plan): Promi
 /** May run the clock. `unread` has the workloads whose record is known to be neither lost nor kept. */
 export async function readRecords(
   host: TrialHost,
-  stores: readonly Store[],
+  stores: readonly DataStore[],
   pods: PodHistory,
 ): Promise<{ losses: readonly DataLoss[]; unread: readonly string[] }> {
   const losses: DataLoss[] = []
@@ -79,7 +79,7 @@ export async function readRecords(
 }
 
 /** Returns the output of a script in a store's container. Undefined if it fails. */
-async function exec(host: TrialHost, { pod, store }: { pod: Pod; store: Store }, script: string) {
+async function exec(host: TrialHost, { pod, store }: { pod: Pod; store: DataStore }, script: string) {
   const { namespace, name } = pod.metadata
   const command = formatCommandLine(['sh', '-c', script])
   const line = `kubectl exec -n ${namespace} ${name} -c ${store.container} -- ${command}`

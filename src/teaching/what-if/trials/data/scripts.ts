@@ -1,12 +1,12 @@
 // The shell scripts that write and read a record inside a store's container.
 
-import { type Server, settingOf } from '#engine/lab/calls/data-directory'
+import { type DatabaseServer, settingOf } from '#engine/lab/calls/data-directory'
 import { formatCommandLine } from '#engine/std/command-line'
-import type { Store } from '../../databases'
+import type { DataStore } from '../../databases'
 
 /** `read` prints the value if the record exists, and fails only if that can't be determined. */
-export interface Scripts {
-  readonly record: NonNullable<Store['record']>
+export interface DataScripts {
+  readonly record: NonNullable<DataStore['record']>
   readonly write: string
   readonly read: string
 }
@@ -14,7 +14,7 @@ export interface Scripts {
 const name = 'kubarium_what_if'
 const quote = (text: string) => formatCommandLine([text])
 
-export function fileScripts(directory: string, value: string, isPerHost: boolean): Scripts {
+export function fileScripts(directory: string, value: string, isPerHost: boolean): DataScripts {
   const file = `${directory}/.${name}${isPerHost ? '@$(hostname)' : ''}`
   return {
     record: 'file',
@@ -24,7 +24,7 @@ export function fileScripts(directory: string, value: string, isPerHost: boolean
 }
 
 /** Undefined if the product has no simulated client. */
-export function clientScripts(server: Server, value: string): Scripts | undefined {
+export function clientScripts(server: DatabaseServer, value: string): DataScripts | undefined {
   const { product, container } = server
   /** Returns a shell word for the first matching variable, or for the file that `…_FILE` names. */
   const variable = (names: string, fallback = "''") => {
@@ -34,7 +34,7 @@ export function clientScripts(server: Server, value: string): Scripts | undefine
     return found.endsWith('_FILE') ? `"$(cat "$${found}")"` : `"$${found}"`
   }
   const port = Number(settingOf(server, '(?:--|^)port|PGPORT|PORT_NUMBER')) || product.port
-  const sql = (client: string, prefix = ''): Scripts => {
+  const sql = (client: string, prefix = ''): DataScripts => {
     const start = `${client} "${prefix}CREATE TABLE IF NOT EXISTS ${name} (mark text);`
     const write = `${start} INSERT INTO ${name} VALUES ('${value}')"`
     return { record: 'row', write, read: `${start} SELECT mark FROM ${name}"` }

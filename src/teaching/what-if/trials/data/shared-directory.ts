@@ -2,7 +2,7 @@
 import type { Pod } from '#engine/api/generated/core-v1'
 import { seconds } from '#engine/sim/time'
 import { groupBy } from '#engine/std/group-by'
-import type { Store } from '../../databases'
+import type { DataStore } from '../../databases'
 import type { PodHistory, PodRecord } from '../pod-history'
 import { serverStatusOf } from './records'
 
@@ -11,7 +11,7 @@ const statusDelay = seconds(3)
 
 /** Returns the workloads of the servers that share a directory now. Call it every virtual second. */
 export function findSharedDirectories(
-  stores: readonly Store[],
+  stores: readonly DataStore[],
   pods: PodHistory,
 ): readonly string[] {
   const servers = stores.flatMap((store) =>
@@ -34,7 +34,7 @@ export function findSharedDirectories(
 }
 
 /** Identifies a pod's data directory in the whole cluster. Undefined for other types of volumes. */
-function directoryKey({ metadata, spec }: Pod, { place }: Store): string | undefined {
+function directoryKey({ metadata, spec }: Pod, { place }: DataStore): string | undefined {
   const { persistentVolumeClaim, hostPath, nfs } =
     spec.volumes?.find(({ name }) => name === place?.volume) ?? {}
   const claim = persistentVolumeClaim?.claimName

@@ -1,5 +1,5 @@
 // How the kubelet starts, probes, restarts and stops containers.
-import type { Scripts } from '../script'
+import type { WorkerScripts } from '../script'
 import {
   allReady,
   apply,
@@ -30,7 +30,7 @@ const resize = (resources: object) =>
   `kubectl patch pod a --subresource resize -p '${JSON.stringify({ spec: { containers: [{ name: 'c', resources }] } })}'; sleep 15`
 const cgroup = ask('kubectl exec a -- cat /sys/fs/cgroup/memory.max')
 
-export const containerScripts: Scripts = {
+export const containerScripts: WorkerScripts = {
   'probe-timers': {
     steps: [
       apply(pod('healthy', spec(nginx({ startupProbe: tcp(80, 60) })))),

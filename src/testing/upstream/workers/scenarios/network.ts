@@ -1,5 +1,5 @@
 // Services and DNS. The scenarios that stop kube-proxy or CoreDNS need the cluster for themselves.
-import type { Scripts } from '../script'
+import type { WorkerScripts } from '../script'
 import {
   allReady,
   apply,
@@ -28,7 +28,7 @@ const system = 'kubectl -n kube-system'
 const selectProxyNodes = (value: string) =>
   `${system} patch daemonset kube-proxy -p '{"spec":{"template":{"spec":{"nodeSelector":{"absent":${value}}}}}}'`
 
-export const networkScripts: Scripts = {
+export const networkScripts: WorkerScripts = {
   'session-affinity': {
     steps: [
       apply(service('web'), here, there, client),

@@ -1,5 +1,5 @@
 // Faults and maintenance of one worker.
-import { type Script, type Scripts, shellQuote } from '../script'
+import { type WorkerScript, type WorkerScripts, shellQuote } from '../script'
 import {
   allReady,
   apply,
@@ -47,7 +47,7 @@ const writeManifest = (image: string) => {
 const configPath = '/var/lib/kubelet/config.yaml'
 const restartKubelet = [unit('stop', 'kubelet'), 'sleep 2', unit('start', 'kubelet'), 'sleep 20']
 
-const scripts: Scripts = {
+const scripts: WorkerScripts = {
   'power-loss': {
     steps: [
       apply(web, service('web'), db, agent, client),
@@ -259,8 +259,8 @@ const scripts: Scripts = {
   },
 }
 
-export const nodeScripts: Scripts = Object.fromEntries(
-  Object.entries(scripts).map(([name, script]): [string, Script] => [
+export const nodeScripts: WorkerScripts = Object.fromEntries(
+  Object.entries(scripts).map(([name, script]): [string, WorkerScript] => [
     name,
     { ...script, watchesNode: true },
   ]),

@@ -1,7 +1,7 @@
 // The manifests and steps that scenarios share.
 import type { Container, PodSpec } from '#engine/api/generated/core-v1'
 import type { KubeObject } from '#engine/api/object'
-import { faultyNode, type Step, shellQuote } from '../script'
+import { faultyNode, type ScriptStep, shellQuote } from '../script'
 
 /** The images that every worker must have beforehand. */
 export const images = ['busybox:1.37', 'nginx:1.27', 'nginx:1.28']
@@ -67,9 +67,9 @@ export function apply(...items: readonly KubeObject[]): string {
   return `printf %s ${shellQuote(list)} | kubectl apply -f -`
 }
 
-export const ask = (line: string): Step => ({ ask: line })
+export const ask = (line: string): ScriptStep => ({ ask: line })
 
-export const field = (name: string, template: string): Step =>
+export const field = (name: string, template: string): ScriptStep =>
   ask(`kubectl get ${name} -o jsonpath='${template}'`)
 
 export const waitFor = (name: string, condition: string): string =>
@@ -96,6 +96,6 @@ export const namedServer = nginx({
 })
 
 /** Starts or stops a node's service, with or without systemd. */
-export const unit = (verb: 'start' | 'stop', name: string): Step => ({
+export const unit = (verb: 'start' | 'stop', name: string): ScriptStep => ({
   onNode: `systemctl ${verb} ${name} 2>/dev/null || service ${name} ${verb}`,
 })

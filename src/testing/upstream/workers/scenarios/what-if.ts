@@ -2,8 +2,8 @@
 import type { KubeObject } from '#engine/api/object'
 import { withField } from '#engine/std/plain-object'
 import { editsOf } from '#teaching/what-if/fixes/changes'
-import type { Change } from '#teaching/what-if/report'
-import type { Script, Scripts } from '../script'
+import type { ManifestChange } from '#teaching/what-if/report'
+import type { WorkerScript, WorkerScripts } from '../script'
 import {
   allReady,
   apply,
@@ -23,7 +23,7 @@ import {
 const loop = `until [ -e /go ]; do sleep 1; done; while [ -e /go ]; do ${request('$WEB_SERVICE_HOST')}; sleep 0.1; done`
 const visitor = pod('client', spec(shell(`${loop}; ${idle}`)))
 
-function underTraffic(app: KubeObject, action: string): Script {
+function underTraffic(app: KubeObject, action: string): WorkerScript {
   return {
     steps: [
       apply(service('web'), app, visitor),
@@ -40,10 +40,10 @@ function underTraffic(app: KubeObject, action: string): Script {
 interface WeakSpot {
   readonly app: KubeObject
   readonly action: string
-  readonly fix: readonly Change['kind'][]
+  readonly fix: readonly ManifestChange['kind'][]
 }
 
-function beforeAndAfter(name: string, { app, action, fix }: WeakSpot): Scripts {
+function beforeAndAfter(name: string, { app, action, fix }: WeakSpot): WorkerScripts {
   const fixed = fix
     .flatMap((kind) => editsOf({ kind, workload: 'web', value: 80 }, app).fields)
     .reduce((edited, { path, value }) => withField(edited, path, value) as KubeObject, app)
@@ -55,7 +55,7 @@ const restart = `kubectl rollout restart deployment web; ${rolledOut}`
 const readinessProbe = { tcpSocket: { port: 80 }, periodSeconds: 2 }
 const slowStart = ['sh', '-c', 'sleep 8; exec nginx -g "daemon off;"']
 
-export const whatIfScripts: Scripts = {
+export const whatIfScripts: WorkerScripts = {
   ...beforeAndAfter('what-if-early-stop', {
     app: deployment('web', spec(nginx({ readinessProbe }), there)),
     action: `${restart}; sleep 15; ${restart}`,

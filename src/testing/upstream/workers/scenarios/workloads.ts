@@ -1,5 +1,5 @@
 // What controllers and kubelets do together, on healthy nodes.
-import type { Scripts } from '../script'
+import type { WorkerScripts } from '../script'
 import {
   allReady,
   apply,
@@ -25,7 +25,7 @@ const jobEnds = (condition: string) => [
   field('job work', '{.status.succeeded}/{.status.failed} {.status.conditions[*].reason}'),
 ]
 
-export const workloadScripts: Scripts = {
+export const workloadScripts: WorkerScripts = {
   'job-with-sidecar': {
     steps: [
       apply(

@@ -11,7 +11,7 @@ import { createStore } from 'zustand/vanilla'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { ClassRules } from '#teaching/lessons/exam/class-rules'
 import {
-  type Entry,
+  type RecordEntry,
   isSuperseded,
   mergeStudent,
   type Received,
@@ -30,8 +30,8 @@ const TEXT_PREFIX = 'text/'
 const STORAGE_ERROR =
   "The record can't be stored, because this browser's storage is full or blocked. Free some space. Students keep their results until then."
 
-type Identity = Pick<Entry, 'kind' | 'id'> & { readonly student?: string }
-type EntryOf<Kind> = Extract<Entry, { kind: Kind }>
+type Identity = Pick<RecordEntry, 'kind' | 'id'> & { readonly student?: string }
+type EntryOf<Kind> = Extract<RecordEntry, { kind: Kind }>
 
 const keyOf = ({ kind, student = '', id }: Identity) => `${kind}/${student}/${id}`
 const textKeyOf = ({ student, id }: Pick<Received, 'student' | 'id'>) =>
@@ -39,7 +39,7 @@ const textKeyOf = ({ student, id }: Pick<Received, 'student' | 'id'>) =>
 
 interface RecordState {
   /** Undefined until they are read. */
-  readonly entries?: ReadonlyMap<string, Entry>
+  readonly entries?: ReadonlyMap<string, RecordEntry>
   /** The keys of the results whose runs the browser has erased. */
   readonly erased: readonly string[]
   readonly error?: string | undefined
@@ -68,12 +68,12 @@ export class ClassRecord {
     }
   }
 
-  all<Kind extends Entry['kind']>(kind: Kind): EntryOf<Kind>[] {
+  all<Kind extends RecordEntry['kind']>(kind: Kind): EntryOf<Kind>[] {
     const entries = [...(this.store.getState().entries?.values() ?? [])]
     return entries.filter((entry): entry is EntryOf<Kind> => entry.kind === kind)
   }
 
-  find<Kind extends Entry['kind']>(kind: Kind, id: string, student?: string) {
+  find<Kind extends RecordEntry['kind']>(kind: Kind, id: string, student?: string) {
     return this.store.getState().entries?.get(keyOf({ kind, id, student })) as
       | EntryOf<Kind>
       | undefined
@@ -127,7 +127,7 @@ export class ClassRecord {
 
   /** Writes in one transaction. Returns false, and sets `error`, if that fails. */
   async write(
-    entries: readonly Entry[],
+    entries: readonly RecordEntry[],
     received: readonly Received[] = [],
     removed: readonly ResultEntry[] = [],
   ): Promise<boolean> {
@@ -209,7 +209,7 @@ export class ClassRecord {
     const { entries: known } = this.store.getState()
     const unknown = [...stored].filter((key) => key < TEXT_PREFIX && !known?.has(key))
     if (!known || unknown.length > 0) {
-      const read = (await getMany<Entry>(unknown, this.#database)).flatMap((entry) => entry ?? [])
+      const read = (await getMany<RecordEntry>(unknown, this.#database)).flatMap((entry) => entry ?? [])
       const migrated = read.flatMap((entry) =>
         entry.kind === 'lesson' ? migratedRules(entry) : [],
       )
@@ -228,7 +228,7 @@ export class ClassRecord {
     if (missing.length > 0) await setMany(missing, this.#database)
   }
 
-  #apply(put: readonly Entry[], removed: readonly Entry[]): void {
+  #apply(put: readonly RecordEntry[], removed: readonly RecordEntry[]): void {
     const entries = new Map(this.store.getState().entries)
     for (const entry of put) entries.set(keyOf(entry), entry)
     for (const entry of removed) entries.delete(keyOf(entry))

@@ -54,7 +54,7 @@ export function mergeStudent(own: StudentEntry, other: StudentEntry): StudentEnt
 }
 
 /** The teacher's copy of a lesson. */
-export interface LessonEntry {
+export interface LessonCopy {
   readonly kind: 'lesson'
   readonly id: string
   readonly title: string
@@ -80,7 +80,7 @@ export interface Received {
 }
 
 /** What a replay found. An exam's score has points, and a lesson's has steps. */
-export interface Check {
+export interface ResultCheck {
   /** Undefined if the result isn't verified. The first note then has the reason. */
   readonly score?: Score | undefined
   readonly steps?: readonly number[] | undefined
@@ -101,10 +101,10 @@ export interface ResultEntry extends Omit<Received, 'text'> {
   readonly steps: readonly number[] | undefined
   readonly sitting: SittingReport | undefined
   /** Undefined until this browser has replayed the result. */
-  readonly check?: Check | undefined
+  readonly check?: ResultCheck | undefined
 }
 
-export type Entry = StudentEntry | LessonEntry | RulesEntry | ResultEntry
+export type RecordEntry = StudentEntry | LessonCopy | RulesEntry | ResultEntry
 
 /** A damaged result gets an entry too, and its check reports the damage. */
 export function resultEntryOf({ text, ...received }: Received): ResultEntry {
@@ -141,7 +141,7 @@ export function isSuperseded(received: Received, results: readonly ResultEntry[]
 export interface RecordFile {
   readonly classId: string
   readonly students: readonly StudentEntry[]
-  readonly lessons: readonly LessonEntry[]
+  readonly lessons: readonly LessonCopy[]
   readonly rules: readonly RulesEntry[]
   readonly results: readonly Received[]
 }

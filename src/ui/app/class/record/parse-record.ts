@@ -2,10 +2,10 @@
 import { openRules } from '#teaching/lessons/exam/class-rules'
 import { hasReview } from '#teaching/lessons/exam/review'
 import { parseLesson } from '#teaching/lessons/format/parse-lesson'
-import { type LessonEntry, parseStoredRecord, type RecordFile, type RulesEntry } from './entries'
+import { type LessonCopy, parseStoredRecord, type RecordFile, type RulesEntry } from './entries'
 
 /** The rules that keep the scores of format 1, whose attempts are all in round 0. */
-export function migratedRules({ id, text, allowsOneAttempt }: LessonEntry): RulesEntry[] {
+export function migratedRules({ id, text, allowsOneAttempt }: LessonCopy): RulesEntry[] {
   if (allowsOneAttempt === undefined) return []
   const parsed = parseLesson(text)
   const hidesSolutions = parsed.ok && !hasReview(parsed.lesson)

@@ -6,7 +6,7 @@ import { checkFile, resultRows } from '#teaching/lessons/results/result-rows'
 import { pageVerifier } from '../../../lessons/homework/page-verifier'
 import { THIS_BUILD } from '../../../session/runs/this-build'
 import { ClassRecord } from './class-record'
-import { type Check, type ResultEntry, supersedes } from './entries'
+import { type ResultCheck, type ResultEntry, supersedes } from './entries'
 import { isPending, isRejected } from './grade'
 
 /** idb-keyval silently reopens an erased database, so the record has to check. */
@@ -53,7 +53,7 @@ async function verifyNext(record: ClassRecord): Promise<boolean> {
   if (!result) return false
   const copy = record.find('lesson', result.lesson)
   const check = await replay(record, result).catch(
-    (error): Check => ({ notes: [`The replay failed: ${error}`] }),
+    (error): ResultCheck => ({ notes: [`The replay failed: ${error}`] }),
   )
   // Another window may have removed or verified the result meanwhile.
   const current = record.find('result', result.id, result.student)
@@ -64,13 +64,13 @@ async function verifyNext(record: ClassRecord): Promise<boolean> {
   return copy === record.find('lesson', result.lesson) || verifyAgain(record)
 }
 
-function checkUnreadable(text: string): Check {
+function checkUnreadable(text: string): ResultCheck {
   const parsed = parseResult(text, THIS_BUILD.engine)
   if (!parsed.ok && parsed.writtenBy) return { notes: [parsed.error], needsOtherVersion: true }
   return { notes: ['The result is damaged. Ask for a result file.'] }
 }
 
-async function replay(record: ClassRecord, result: ResultEntry): Promise<Check> {
+async function replay(record: ClassRecord, result: ResultEntry): Promise<ResultCheck> {
   const text =
     (await findLesson(result.lesson)?.loadText()) ?? record.find('lesson', result.lesson)?.text
   const parsed = parseLesson(text ?? '')

@@ -2,7 +2,7 @@ import type { Rect } from '../../../base/rect'
 import type { WorkloadRow } from '../../../kinds/graph/graph'
 import { mergeRows, shownPods } from '../../../kinds/graph/rows'
 import { subjectId } from '../../surface/surface-geometry'
-import type { Mark, ObjectCard } from '../app-map'
+import type { FoldedObject, ObjectCard } from '../app-map'
 import type { Size } from '../layout/map'
 import { layOutCard } from './card-layout'
 
@@ -16,7 +16,7 @@ export function cardItems({ node, folded }: ObjectCard, rows: readonly WorkloadR
 }
 
 /** The id of the button that repeats a shared object's mark. */
-export const repeatedMarkId = (host: string, { card }: Mark): string => `${host} ${card.id}`
+export const repeatedMarkId = (host: string, { card }: FoldedObject): string => `${host} ${card.id}`
 
 /** Returns the rectangles of a card's items for the arrow keys, by their `data-subject`. */
 export function itemRects(
@@ -25,7 +25,7 @@ export function itemRects(
   size: Size,
 ): readonly (readonly [string, Rect])[] {
   const { services, marks, pods, layout } = cardItems(card, rows, size)
-  const idOf = (mark: Mark) =>
+  const idOf = (mark: FoldedObject) =>
     mark.isFirst ? subjectId(mark.card.node.subject) : `button:${repeatedMarkId(card.id, mark)}`
   return [
     [subjectId(card.node.subject), layout.name],

@@ -12,7 +12,7 @@ import { select, uiStore } from '../../../session/view/ui-state'
 import { StageButton, StageItem } from '../../stage-item'
 import { positionOf } from '../../surface/placement'
 import { SOCKET_PITCH_MIN, SocketRow } from '../../workloads/socket-row'
-import type { Mark, ObjectCard } from '../app-map'
+import type { FoldedObject, ObjectCard } from '../app-map'
 import { linkAttributes } from '../app-wire'
 import { CardTitle, kindLabel, roomFor, useCardAttributes } from '../card-parts'
 import type { Size } from '../layout/map'
@@ -47,7 +47,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   const stateRect = coversMarks
     ? { ...layout.state, width: slot.width - 4 - layout.state.x }
     : layout.state
-  const draw = (all: readonly Mark[], rects: readonly Rect[]) =>
+  const draw = (all: readonly FoldedObject[], rects: readonly Rect[]) =>
     all.map((mark, i) => (
       <FoldedMark key={mark.card.id} host={card.id} mark={mark} rect={rects[i]!} />
     ))
@@ -115,7 +115,7 @@ function MoreButton({ count, rect }: { readonly count: number; readonly rect: Re
 
 interface MarkProps {
   readonly host: string
-  readonly mark: Mark
+  readonly mark: FoldedObject
   readonly rect: Rect
 }
 

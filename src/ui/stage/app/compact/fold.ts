@@ -1,6 +1,6 @@
 // Folds a map into a compact one: Services and attachments become marks on their workloads' cards.
 import { groupBy } from '#engine/std/group-by'
-import { type AppLink, type DrawnMap, isDefined, type Mark, type ObjectCard } from '../app-map'
+import { type AppLink, type DrawnMap, isDefined, type FoldedObject, type ObjectCard } from '../app-map'
 import { endsOf, neighborsIn, type Pair } from '../layout/order'
 import { hasPods } from '../layout/place-cards'
 import { widthFor } from './card-layout'
@@ -35,7 +35,7 @@ export function foldMap(map: DrawnMap, { kept, titleWidth }: FoldOptions): Drawn
   const objects = [...map.objects.values()]
     .filter(({ id }) => !hosts.has(id))
     .map((card): ObjectCard => {
-      const all: readonly Mark[] = marksByHost.get(card.id)?.map(({ mark }) => mark) ?? []
+      const all: readonly FoldedObject[] = marksByHost.get(card.id)?.map(({ mark }) => mark) ?? []
       const services = all.filter(isService).slice(0, SERVICES_MAX)
       const marks = all.filter((mark) => !services.includes(mark))
       const least = card.problem ? SMALL_CARD.brokenWidth : SMALL_CARD.width
@@ -64,7 +64,7 @@ export function foldMap(map: DrawnMap, { kept, titleWidth }: FoldOptions): Drawn
   }
 }
 
-const isService = ({ card: { node } }: Mark) => node.role === 'service' && isDefined(node)
+const isService = ({ card: { node } }: FoldedObject) => node.role === 'service' && isDefined(node)
 
 /** Returns the workloads that show each folded object. No end of a broken reference is folded. */
 function hostsOf({ objects, links }: DrawnMap, kept: readonly string[]) {

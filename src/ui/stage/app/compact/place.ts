@@ -9,10 +9,10 @@ import {
   FRAME_INSETS,
   FRAME_MARGIN,
   placeOuterCards,
-  type Section,
+  type MapSection,
   smallFrames,
 } from '../layout/frames'
-import type { AppLayout, AppMap, Column, MapCard, Size } from '../layout/map'
+import type { AppLayout, AppMap, MapColumn, MapCard, Size } from '../layout/map'
 import { endsOf, neighborsIn, type Pair } from '../layout/order'
 import {
   grid,
@@ -55,7 +55,7 @@ const SMALL_FRAMES_HEIGHT_MAX = 60
 const FRAME_PADDING = 14
 
 /** A section with the ids of its cards, and the space that its frames need above and below them. */
-interface Band extends Section {
+interface Band extends MapSection {
   readonly ids: ReadonlySet<string>
   readonly insets: ReturnType<typeof bandInsets>
 }
@@ -70,7 +70,7 @@ interface Parts {
 /** One way to divide the cards among columns. */
 interface Plan extends Stacking {
   readonly columns: Columns
-  readonly slots: readonly Column[]
+  readonly slots: readonly MapColumn[]
   /** The workloads without wires that are in a grid below the columns. */
   readonly shelf: ReturnType<typeof shelfOf>
   /** The height that each band's columns need. */

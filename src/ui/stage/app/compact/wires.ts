@@ -4,7 +4,7 @@ import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
 import { pointAt } from '../../layout/polyline'
 import { sum } from '../layout/columns'
 import { headingTexts } from '../layout/frames'
-import type { MapLink, MapWire, Path, Placement } from '../layout/map'
+import type { MapLink, MapWire, Polyline, Placement } from '../layout/map'
 import { FAILURE_WIDTH, labelBox, NOTE_CHARACTER_WIDTH, spotsOnCall } from '../layout/place-labels'
 import { curve, orthogonal } from '../layout/route-wires'
 import type { Untangled } from './untangle'
@@ -73,7 +73,7 @@ function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops)
     sideOf,
   )
   const joined = new Set(routes.map((route) => route.join()))
-  const pathOf = (route: Route): Path => {
+  const pathOf = (route: Route): Polyline => {
     const [a, b] = [at(route[0]!), at(route.at(-1)!)]
     if (isVertical(route)) {
       const down = b.y > a.y ? 1 : -1
@@ -141,7 +141,7 @@ function firstFree(spots: readonly Point[], width: number, cards: readonly Rect[
 }
 
 /** Returns the places beside a vertical wire, or before another's end, and those on a call's wire. */
-function noteSpots(link: MapLink, points: Path, width: number): readonly Point[] {
+function noteSpots(link: MapLink, points: Polyline, width: number): readonly Point[] {
   const onWire = spotsOnCall(link, points)
   const [start, end] = [points[0]!, points.at(-1)!]
   if (start.x === end.x) {

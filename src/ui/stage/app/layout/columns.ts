@@ -1,4 +1,4 @@
-import type { CardRole, Column } from './map'
+import type { CardRole, MapColumn } from './map'
 
 /** The space beside the outer columns, which wires may use. */
 export const MARGIN = 16
@@ -46,7 +46,7 @@ const ROUTES_APART: readonly ColumnSpec[] = [
   ATTACHMENTS,
 ]
 
-export interface RoleColumn extends Column {
+export interface RoleColumn extends MapColumn {
   readonly roles: readonly CardRole[]
 }
 

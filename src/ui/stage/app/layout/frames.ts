@@ -4,7 +4,7 @@ import { groupBy } from '#engine/std/group-by'
 import { centre, type Rect } from '../../../base/rect'
 import { HEADING_HEIGHT } from '../../namespaces/heading-items'
 import { stack, sum } from './columns'
-import type { AppMap, Column, MapCard } from './map'
+import type { AppMap, MapColumn, MapCard } from './map'
 import type { Neighbors } from './order'
 
 /** The space inside a frame, above and below its cards. */
@@ -19,7 +19,7 @@ const HEADING_TEXT = { left: 280, right: 180 }
 const SMALL = { widthMin: 300, widthMax: 460, height: 44, tallCountMax: 6 }
 
 /** The cards of one frame, or some that are outside all frames. */
-export interface Section {
+export interface MapSection {
   readonly namespace: string | undefined
   readonly cards: readonly MapCard[]
 }
@@ -38,7 +38,7 @@ export function divideCards({ namespaces = [] }: AppMap, cards: readonly MapCard
     width >= OUTER_COLUMN_NEEDS.width + (hasAttachments ? OUTER_COLUMN_NEEDS.attachments : 0)
   const others = cards.filter((card) => !isOutsider(card))
   const byNamespace = groupBy(others, ({ namespace }) => namespace)
-  const sections: Section[] = [
+  const sections: MapSection[] = [
     { namespace: undefined, cards: hasColumn ? [] : outsiders },
     ...[...namespaces, undefined].map((namespace) => ({
       namespace,
@@ -54,7 +54,7 @@ export function divideCards({ namespaces = [] }: AppMap, cards: readonly MapCard
 /** Places the outer column's cards level with the cards that they lead to, within `room` if possible. */
 export function placeOuterCards(
   cards: readonly { readonly id: string; readonly height: number }[],
-  column: Column,
+  column: MapColumn,
   inner: { readonly cards: ReadonlyMap<string, Rect>; neighbors: Neighbors; readonly room: number },
 ) {
   const items = cards

@@ -49,13 +49,13 @@ export interface Size {
   readonly height: number
 }
 
-export interface Column {
+export interface MapColumn {
   readonly x: number
   readonly width: number
 }
 
 export interface Placement extends Size {
-  readonly columns: readonly Column[]
+  readonly columns: readonly MapColumn[]
   readonly cards: ReadonlyMap<string, Rect>
   /** The frames, by namespace. */
   readonly frames: ReadonlyMap<string, Rect>
@@ -69,10 +69,10 @@ export interface Placement extends Size {
   readonly shelf?: Rect | undefined
 }
 
-export type Path = readonly Point[]
+export type Polyline = readonly Point[]
 
 /** Returns the bounding box of each segment. */
-export const segmentsOf = (path: Path): readonly Rect[] =>
+export const segmentsOf = (path: Polyline): readonly Rect[] =>
   path.slice(1).map((point, index) => boundsOf([path[index]!, point]))
 
 export interface MapWire {

@@ -12,7 +12,7 @@ import {
   FRAME_INSETS,
   FRAME_MARGIN,
   placeOuterCards,
-  type Section,
+  type MapSection,
   smallFrames,
 } from './frames'
 import type { AppMap, MapCard, MapLink, Placement, Size } from './map'
@@ -89,7 +89,7 @@ interface Band extends Pick<Plan, 'fenced' | 'called'> {
   readonly columns: readonly (RoleColumn & { readonly cards: readonly MapCard[] })[]
   readonly spine: Band['columns'][number]
   readonly insets: ReturnType<typeof bandInsets>
-  readonly namespace: Section['namespace']
+  readonly namespace: MapSection['namespace']
   readonly neighbors: Neighbors
   /** The shortest path from the spine to each card. A card without one has no entry. */
   readonly paths: ReadonlyMap<string, readonly string[]>
@@ -157,7 +157,7 @@ function planMap(map: AppMap, width: number): Plan {
 
 /** The first and the last band of a namespace have the room for its frame. */
 function planBands(
-  { namespace, cards }: Section,
+  { namespace, cards }: MapSection,
   links: readonly MapLink[],
   plan: Omit<Plan, 'bands'>,
 ): Band[] {

@@ -5,7 +5,7 @@ import {
   carriesRequests,
   type MapLink,
   type MapWire,
-  type Path,
+  type Polyline,
   type Placement,
   segmentsOf,
 } from './map'
@@ -24,7 +24,7 @@ export function labelBox({ x, y }: Point, width: number): Rect {
 }
 
 /** Returns the places for a label on both sides of a curve, or of each segment, the widest first. */
-function spotsBeside(path: Path, width: number): readonly Point[] {
+function spotsBeside(path: Polyline, width: number): readonly Point[] {
   const segments = segmentsOf(path).toSorted((a, b) => b.width - a.width)
   const isCurve = segments.some((segment) => segment.width > 0 && segment.height > 0)
   return (isCurve ? [boundsOf(path)] : segments).flatMap((bounds) => {
@@ -37,7 +37,7 @@ function spotsBeside(path: Path, width: number): readonly Point[] {
 }
 
 /** Returns the places for a note on its own wire. Only a call has any, because calls share their ends. */
-export function spotsOnCall({ type }: MapLink, path: Path): readonly Point[] {
+export function spotsOnCall({ type }: MapLink, path: Polyline): readonly Point[] {
   const steps = type === 'call' ? NOTE_STEPS : []
   return steps.map((step) => pointAt(path, step)).map(({ x, y }) => ({ x, y }))
 }
@@ -45,7 +45,7 @@ export function spotsOnCall({ type }: MapLink, path: Path): readonly Point[] {
 /** Finds room for the wires' texts, clear of cards, of each other and of the wires with requests. */
 export function placeLabels(
   { cards, frames, width: stageWidth }: Placement,
-  paths: ReadonlyMap<MapLink, Path>,
+  paths: ReadonlyMap<MapLink, Polyline>,
 ): ReadonlyMap<string, MapWire> {
   const flows = new Map(
     [...paths].map(([link, path]) => [link, carriesRequests(link) ? segmentsOf(path) : []]),
@@ -62,7 +62,7 @@ export function placeLabels(
     if (spot) occupied.push(labelBox(spot, width))
     return spot
   }
-  const placeNote = (link: MapLink, path: Path) => {
+  const placeNote = (link: MapLink, path: Polyline) => {
     const [target, end] = [cards.get(link.to)!, path.at(-1)!]
     const width = link.note!.length * NOTE_CHARACTER_WIDTH
     const beforeEnd = [-12, 12].map((dy) => ({ x: end.x - CLEARANCE - width / 2, y: end.y + dy }))
@@ -73,7 +73,7 @@ export function placeLabels(
       reserve([...beforeEnd, ...atTarget], width)
     )
   }
-  const placeCounts = (path: Path) => {
+  const placeCounts = (path: Polyline) => {
     // A failure's word is wider than a gutter, so it may also go below or above the Service.
     const end = path.at(-1)!
     const nearEnd = [32, -32].map((dy) => ({ x: end.x - FAILURE_WIDTH / 2, y: end.y + dy }))

@@ -6,7 +6,7 @@ import {
   type AppLayout,
   carriesRequests,
   type MapLink,
-  type Path,
+  type Polyline,
   type Placement,
   segmentsOf,
 } from './map'
@@ -39,7 +39,7 @@ export function routeWires(placement: Placement, links: readonly MapLink[]): App
   const cards = [...placement.cards.values()]
   const fences = [...placement.fences]
   const taken: { link: MapLink; segment: Rect }[] = []
-  const choose = (link: MapLink): Path => {
+  const choose = (link: MapLink): Polyline => {
     const isBlocked = (segment: Rect) =>
       cards.some((card) => overlaps(card, segment)) ||
       fences.some(([id, fence]) => id !== link.from && id !== link.to && overlaps(fence, segment))
@@ -47,7 +47,7 @@ export function routeWires(placement: Placement, links: readonly MapLink[]): App
       to === link.to || (from === link.from && type === link.type)
     const isTaken = (segment: Rect) =>
       taken.some((other) => runsAlong(other.segment, segment) && !mayMerge(other.link))
-    const crowded: Path[] = []
+    const crowded: Polyline[] = []
     for (const path of candidates(placement, link)) {
       const segments = segmentsOf(path)
       if (segments.some(isBlocked)) continue
@@ -56,7 +56,7 @@ export function routeWires(placement: Placement, links: readonly MapLink[]): App
     }
     return crowded[0]!
   }
-  const paths = new Map<MapLink, Path>()
+  const paths = new Map<MapLink, Polyline>()
   // Calls come and go, so they are routed last, where they can't displace another wire.
   const isCall = (link: MapLink) => Number(link.type === 'call')
   for (const link of links.toSorted((a, b) => isCall(a) - isCall(b))) {
@@ -71,7 +71,7 @@ export function routeWires(placement: Placement, links: readonly MapLink[]): App
 }
 
 /** Builds a path from a start and alternating coordinates: an x, a y, an x and so on. */
-export function orthogonal(start: Point, ...turns: readonly number[]): Path {
+export function orthogonal(start: Point, ...turns: readonly number[]): Polyline {
   const path = [start]
   for (const [index, value] of turns.entries()) {
     const axis = index % 2 === 0 ? 'x' : 'y'
@@ -81,7 +81,7 @@ export function orthogonal(start: Point, ...turns: readonly number[]): Path {
 }
 
 /** Samples an S-shaped cubic Bézier curve that starts and ends horizontally. It turns at `bend` of its width. */
-export function curve(from: Point, to: Point, bend = 0.5): Path {
+export function curve(from: Point, to: Point, bend = 0.5): Polyline {
   if (from.y === to.y) return [from, to]
   return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, index) => {
     const t = index / CURVE_SEGMENTS
@@ -114,7 +114,7 @@ function lanesOf({ columns, width }: Placement, index: number): readonly number[
 }
 
 /** Yields paths from the best to the worst. At least one of them crosses no card. */
-function* candidates(placement: Placement, link: MapLink): Generator<Path> {
+function* candidates(placement: Placement, link: MapLink): Generator<Polyline> {
   const [a, b] = [placement.cards.get(link.from)!, placement.cards.get(link.to)!]
   const columnOf = (card: Rect) => placement.columns.findIndex(({ x }) => x === card.x)
   const [from, to] = [columnOf(a), columnOf(b)]

@@ -3,7 +3,7 @@
 
 import { inflate, type Point, type Rect } from '../../../base/rect'
 import { pointAt } from '../../layout/polyline'
-import { type AppLayout, type Path, type Size, segmentsOf } from '../layout/map'
+import { type AppLayout, type Polyline, type Size, segmentsOf } from '../layout/map'
 import { FAILURE_WIDTH, labelBox, RATE_WIDTH } from '../layout/place-labels'
 
 const LINE_HEIGHT = 14
@@ -89,7 +89,7 @@ function spotsAtCard(card: Rect, size: Size): readonly Spot[] {
   return ys.flatMap((y) => xs.map((x) => ({ rect: { x, y, ...size }, distance: 0 })))
 }
 
-function spotsAtWire(points: Path, size: Size): readonly Spot[] {
+function spotsAtWire(points: Polyline, size: Size): readonly Spot[] {
   const [dx, dy] = [size.width / 2, size.height / 2]
   const offsets: readonly Point[] = [0, -dy, dy, -2 * dy, 2 * dy].flatMap((y) =>
     [0, -dx, dx].map((x) => ({ x, y })),

@@ -2,11 +2,11 @@ import './rule.css'
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import type { NetworkPolicy } from '#engine/api/generated/networking-v1'
 import type { KubeObject } from '#engine/api/object'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import type { RuleMark } from '#engine/lab/lessons/stage-direction'
 import { CloseButton } from '../../../base/controls/close-button'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
-import { ObjectIndex } from '../../../kinds/graph/object-index'
+import { GraphIndex } from '../../../kinds/graph/object-index'
 import { policyMarks } from '../../../kinds/graph/policy-marks'
 import { routeMarks } from '../../../kinds/graph/route-marks'
 import type { RuleMarks } from '../../../kinds/graph/rule-marks'
@@ -43,7 +43,7 @@ export default function RuleBar({ rule }: { readonly rule: RuleMark }) {
   )
 }
 
-function RuleText({ object, mark }: { readonly object: KubeObject; readonly mark: Mark }) {
+function RuleText({ object, mark }: { readonly object: KubeObject; readonly mark: PicturePart }) {
   const session = useSession()
   const { page } = session
   const { field, text, parts } = useValue(
@@ -67,7 +67,7 @@ function RuleText({ object, mark }: { readonly object: KubeObject; readonly mark
   )
 }
 
-function marksOf(session: Session, object: KubeObject, mark: Mark): Derived<RuleMarks> {
+function marksOf(session: Session, object: KubeObject, mark: PicturePart): Derived<RuleMarks> {
   const { page, cluster } = session
   const { graph, objects } = graphOf(session)
   if (object.kind !== 'NetworkPolicy')
@@ -76,7 +76,7 @@ function marksOf(session: Session, object: KubeObject, mark: Mark): Derived<Rule
     const others = objects.get().filter(({ kind }) => kind !== 'Pod')
     return policyMarks(object as NetworkPolicy, mark, {
       graph: graph.get(),
-      index: new ObjectIndex([...others, ...cluster.pods.all()]),
+      index: new GraphIndex([...others, ...cluster.pods.all()]),
       isSimulated: supports(session, 'xray'),
       hidesExplanations: hidesExplanations(spoilersOf(page)),
     })

@@ -6,7 +6,7 @@ import { PERSISTENTVOLUMECLAIMS } from '#engine/api/resources'
 import { classNameOf } from '#engine/api/storage/claims'
 import type { StorageObjects } from '#engine/explain/storage/storage-objects'
 import type { PodInspection } from '#engine/lab/inspections/inspection'
-import type { ClaimPart, Mark } from '#engine/lab/lessons/mark'
+import type { ClaimPart, PicturePart } from '#engine/lab/lessons/mark'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { shortPodName, withShortPodNames } from '../../../kinds/pod/names'
 import {
@@ -28,11 +28,11 @@ import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
 import { usePodView } from '../../pods/pod-hooks'
 import { Arrow, Box, litBy, Name, Status } from '../parts'
-import { type Chain, partsAt } from './claim-model'
+import { type ClaimChain, partsAt } from './claim-model'
 
 interface Props {
-  readonly chain: Chain
-  readonly mark: Mark<ClaimPart> | undefined
+  readonly chain: ClaimChain
+  readonly mark: PicturePart<ClaimPart> | undefined
   readonly storage: StorageObjects
   readonly namespace: string
   /** Whether causes are hidden. */

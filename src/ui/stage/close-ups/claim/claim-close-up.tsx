@@ -3,7 +3,7 @@ import { Trash2 } from 'lucide-react'
 import { useMemo } from 'react'
 import type { PersistentVolume } from '#engine/api/generated/core-v1'
 import type { KubeObject } from '#engine/api/object'
-import type { ClaimPart, Mark } from '#engine/lab/lessons/mark'
+import type { ClaimPart, PicturePart } from '#engine/lab/lessons/mark'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
@@ -18,7 +18,7 @@ import { useFitting } from '../fitting'
 import { DistinctName, LastKnown, Missing } from '../object-parts'
 import { Box, Heading, litBy } from '../parts'
 import { ChainRow } from './chain-row'
-import { type Chain, chainsOf, deletionsOf, partsAt } from './claim-model'
+import { type ClaimChain, chainsOf, deletionsOf, partsAt } from './claim-model'
 
 /** The chain from a pod through its claim and volume to the disk. */
 export default function ClaimCloseUp({ closeUp }: { readonly closeUp: CloseUp<'claim'> }) {
@@ -105,8 +105,8 @@ function Diagram({
 }
 
 interface DeletionsProps {
-  readonly chains: readonly Chain[]
-  readonly mark: Mark<ClaimPart> | undefined
+  readonly chains: readonly ClaimChain[]
+  readonly mark: PicturePart<ClaimPart> | undefined
   readonly isHidden: boolean
 }
 

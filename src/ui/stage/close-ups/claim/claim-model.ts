@@ -12,7 +12,7 @@ import { containersOf } from '#engine/api/workloads/pod-containers'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { templateOf } from '#engine/explain/references/pod-template'
 import { claimOfVolume, type StorageObjects } from '#engine/explain/storage/storage-objects'
-import type { ClaimPart, Mark } from '#engine/lab/lessons/mark'
+import type { ClaimPart, PicturePart } from '#engine/lab/lessons/mark'
 import { compareText } from '#engine/std/go-text'
 
 const ORDINALS_MAX = 50
@@ -35,7 +35,7 @@ const PLACES: { readonly [part in ClaimPart]: readonly Place[] } = {
 export const partsAt = (place: Place): readonly ClaimPart[] =>
   (Object.keys(PLACES) as ClaimPart[]).filter((part) => PLACES[part].includes(place))
 
-export interface Chain {
+export interface ClaimChain {
   /** Undefined for a volume without a claim. */
   readonly claimName?: string
   readonly claim?: PersistentVolumeClaim
@@ -62,7 +62,7 @@ export interface ClaimInput {
   readonly claims: readonly PersistentVolumeClaim[]
   readonly sets: readonly StatefulSet[]
   readonly storage: StorageObjects
-  readonly mark?: Mark
+  readonly mark?: PicturePart
 }
 
 function pathsOf(spec: PodSpec | undefined, volume: string | undefined): readonly string[] {
@@ -84,7 +84,7 @@ function ordinalOf(claim: string, template: string, set: StatefulSet): number | 
 }
 
 /** `volumeName` is what the picture's workload calls the claim. Another workload may differ. */
-function chainOf(claimName: string, input: ClaimInput, volumeName?: string): Chain {
+function chainOf(claimName: string, input: ClaimInput, volumeName?: string): ClaimChain {
   const { object, ownPods, namespace, storage, sets } = input
   const volumeOf = (pod: Pod) =>
     pod.spec.volumes?.find((one) => claimNameOf(pod, one) === claimName)
@@ -109,7 +109,7 @@ function chainOf(claimName: string, input: ClaimInput, volumeName?: string): Cha
 }
 
 /** Returns a chain for each replica, and for each claim that a scale-down has left behind. */
-function templateChains(set: StatefulSet, template: string, input: ClaimInput): readonly Chain[] {
+function templateChains(set: StatefulSet, template: string, input: ClaimInput): readonly ClaimChain[] {
   const { replicas = 1, ordinals } = set.spec ?? {}
   const length = Math.min(Math.max(1, replicas), ORDINALS_MAX)
   const wanted = Array.from({ length }, (_, at) => (ordinals?.start ?? 0) + at)
@@ -121,7 +121,7 @@ function templateChains(set: StatefulSet, template: string, input: ClaimInput): 
     .map((ordinal) => chainOf(`${template}-${set.metadata.name}-${ordinal}`, input, template))
 }
 
-function workloadChains(input: ClaimInput): readonly Chain[] {
+function workloadChains(input: ClaimInput): readonly ClaimChain[] {
   const { object, ownPods } = input
   const set = object.kind === 'StatefulSet' ? (object as StatefulSet) : undefined
   const chains = set ? templateNames(set).flatMap((name) => templateChains(set, name, input)) : []
@@ -144,7 +144,7 @@ function workloadChains(input: ClaimInput): readonly Chain[] {
 }
 
 /** Returns the chains of a claim, a volume or a workload. The marked ones come first. */
-export function chainsOf(input: ClaimInput): readonly Chain[] {
+export function chainsOf(input: ClaimInput): readonly ClaimChain[] {
   const { object, storage, mark } = input
   if (object.kind === 'PersistentVolumeClaim') return [chainOf(object.metadata.name, input)]
   if (object.kind === 'PersistentVolume') {
@@ -152,11 +152,11 @@ export function chainsOf(input: ClaimInput): readonly Chain[] {
     const claim = claimOfVolume(volume, storage)
     return [claim ? chainOf(claim.metadata.name, input) : { volume, pods: [], paths: [] }]
   }
-  const isMarked = ({ volumeName }: Chain) => Number(volumeName === mark?.item)
+  const isMarked = ({ volumeName }: ClaimChain) => Number(volumeName === mark?.item)
   return workloadChains(input).toSorted((a, b) => isMarked(b) - isMarked(a))
 }
 
-export interface Deletion {
+export interface ClaimDeletion {
   /** What is deleted: `the pod`. */
   readonly subject: string
   readonly effect: string
@@ -173,8 +173,8 @@ function reclaimEffect({ metadata, spec }: PersistentVolume, policy: string): st
     : 'deletes the volume, if its plugin can'
 }
 
-function deletionsOfChain({ pods, claim, set, volume, isEphemeral }: Chain): readonly Deletion[] {
-  const deletions: Deletion[] = []
+function deletionsOfChain({ pods, claim, set, volume, isEphemeral }: ClaimChain): readonly ClaimDeletion[] {
+  const deletions: ClaimDeletion[] = []
   if (pods.length > 0 && claim)
     deletions.push({ subject: 'the pod', effect: `${isEphemeral ? 'deletes' : 'keeps'} the claim` })
   if (set) {
@@ -201,7 +201,7 @@ function deletionsOfChain({ pods, claim, set, volume, isEphemeral }: Chain): rea
 }
 
 /** Returns each effect once. Where the chains differ, an effect names its claims. */
-export function deletionsOf(chains: readonly Chain[]): readonly Deletion[] {
+export function deletionsOf(chains: readonly ClaimChain[]): readonly ClaimDeletion[] {
   const all = chains.flatMap((chain) => deletionsOfChain(chain).map((one) => ({ ...one, chain })))
   const distinct = new Map(all.map((one) => [`${one.subject} ${one.effect}`, one]))
   return [...distinct.values()].map(({ subject, effect, rule }) => {

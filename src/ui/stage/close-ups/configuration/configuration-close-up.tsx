@@ -5,12 +5,12 @@ import type { ConfigMap, Pod, Secret } from '#engine/api/generated/core-v1'
 import { CONFIGMAPS, PODS, SECRETS } from '#engine/api/resources'
 import { isPodActive } from '#engine/api/workloads/pod-phase'
 import type { Lookup } from '#engine/explain/references/config-holdings'
-import type { Source } from '#engine/explain/references/config-uses'
+import type { ConfigOrigin } from '#engine/explain/references/config-uses'
 import { hasConfiguration } from '#engine/explain/references/configuration'
 import { templateOf } from '#engine/explain/references/pod-template'
 import { isListedSecret } from '#engine/lab/host/attachment'
 import type { ConfigurationInspection } from '#engine/lab/inspections/configuration'
-import type { ConfigurationPart, Mark } from '#engine/lab/lessons/mark'
+import type { ConfigurationPart, PicturePart } from '#engine/lab/lessons/mark'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { resolveResource } from '#engine/lab/lessons/stage-targets'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
@@ -44,7 +44,7 @@ export default function ConfigurationCloseUp({
   const object = useTargetObjects(target).at(-1)
   const kind = object?.kind ?? (target && resolveResource(target.resource, [])?.kind)
   const { name, namespace = 'default' } = object?.metadata ?? target ?? {}
-  const source = useMemo((): Source | undefined => {
+  const source = useMemo((): ConfigOrigin | undefined => {
     return name && (kind === 'ConfigMap' || kind === 'Secret') ? { kind, name } : undefined
   }, [kind, name])
   if (!object && !source) return <Missing noun={kind ?? 'object'} target={target} />
@@ -81,7 +81,7 @@ function useLookup(namespace: string): Lookup {
 
 interface DiagramProps {
   readonly closeUp: CloseUp<'configuration'>
-  readonly source: Source | undefined
+  readonly source: ConfigOrigin | undefined
   readonly namespace: string
 }
 
@@ -162,7 +162,7 @@ function Diagram(props: DiagramProps) {
 
 interface NotesProps {
   readonly groups: readonly KeyGroup[]
-  readonly mark: Mark<ConfigurationPart> | undefined
+  readonly mark: PicturePart<ConfigurationPart> | undefined
   readonly isImmutable: boolean
   readonly isHidden: boolean
 }

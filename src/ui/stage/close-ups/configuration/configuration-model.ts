@@ -8,10 +8,10 @@ import {
   type Lookup,
   valueAt,
 } from '#engine/explain/references/config-holdings'
-import type { Origin, Source, Use } from '#engine/explain/references/config-uses'
+import type { ValueOrigin, ConfigOrigin, Use } from '#engine/explain/references/config-uses'
 import { isConfigVolume } from '#engine/explain/references/configuration'
 import type { ConfigurationInspection } from '#engine/lab/inspections/configuration'
-import type { ConfigurationPart, Mark } from '#engine/lab/lessons/mark'
+import type { ConfigurationPart, PicturePart } from '#engine/lab/lessons/mark'
 import { type Bytes, textOf } from '#engine/std/bytes'
 import { groupBy } from '#engine/std/group-by'
 import { characterStart } from '#engine/std/shorten'
@@ -19,7 +19,7 @@ import { containerViews } from '../../../kinds/pod/container-view'
 import { workloadKeyOf } from '../../../kinds/workloads/hues'
 import { litBy } from '../parts'
 
-export interface Line extends Holding {
+export interface SettingLine extends Holding {
   /** Empty if only the template has the use. */
   readonly pods: readonly Pod[]
   /** The container's name, if its pod has several. */
@@ -31,11 +31,11 @@ export interface Line extends Holding {
 
 export interface KeyGroup {
   readonly id: string
-  readonly origin: Origin
+  readonly origin: ValueOrigin
   /** The key's value in the API. Undefined if it has none. */
   readonly value: Bytes | undefined
   /** Empty if no pod uses the key. */
-  readonly lines: readonly Line[]
+  readonly lines: readonly SettingLine[]
   readonly isLit: boolean
 }
 
@@ -46,14 +46,14 @@ interface Inspected {
 
 export interface ConfigurationInput {
   /** The ConfigMap or Secret that the picture is about. Undefined if it is about the pods. */
-  readonly source?: Source
+  readonly source?: ConfigOrigin
   readonly template?: PodSpec
   readonly pods: readonly Inspected[]
   readonly lookup: Lookup
-  readonly mark?: Mark<ConfigurationPart>
+  readonly mark?: PicturePart<ConfigurationPart>
 }
 
-const originId = (origin: Origin) =>
+const originId = (origin: ValueOrigin) =>
   JSON.stringify(origin.type === 'key' ? [origin.source, origin.key] : origin)
 
 const idOfUse = ({ origin, part, item, container, way, place }: Use) =>
@@ -80,8 +80,8 @@ function likenessOf({ pod, inspection }: Inspected): string {
   ])
 }
 
-function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly Line[] {
-  const lines = new Map<string, Line>()
+function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly SettingLine[] {
+  const lines = new Map<string, SettingLine>()
   const lineOf = (holding: Holding, spec: PodSpec) => ({
     ...holding,
     container: containersOf(spec).length > 1 ? holding.use.container : undefined,
@@ -113,12 +113,12 @@ function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly
   const used = new Set([...lines.values()].map(({ use }) => idOfUse(use)))
   const planned = holdingsOf({ metadata: { name: '' }, spec: template } as Pod, undefined, lookup)
     .filter(({ use }) => !used.has(idOfUse(use)))
-    .map(({ use }): Line => ({ ...lineOf({ use, outlook: 'noPod' }, template), pods: [] }))
+    .map(({ use }): SettingLine => ({ ...lineOf({ use, outlook: 'noPod' }, template), pods: [] }))
   return [...lines.values(), ...planned]
 }
 
 /** Drops the line for all keys of a source, if other lines show the keys that it once had. */
-function isCovered({ use }: Line, lines: readonly Line[]): boolean {
+function isCovered({ use }: SettingLine, lines: readonly SettingLine[]): boolean {
   if (use.origin.type !== 'key' || use.origin.key !== undefined) return false
   return lines.some(({ use: other, outlook }) => {
     const isSameLine = other.part === use.part && other.item === use.item
@@ -126,13 +126,13 @@ function isCovered({ use }: Line, lines: readonly Line[]): boolean {
   })
 }
 
-const rankOf = ({ isLit, isStale }: Line) => (isLit ? 2 : 0) + (isStale ? 1 : 0)
+const rankOf = ({ isLit, isStale }: SettingLine) => (isLit ? 2 : 0) + (isStale ? 1 : 0)
 
 /** Returns the keys with their lines. What is marked comes first, and then what is out of date. */
 export function configurationModel(input: ConfigurationInput): readonly KeyGroup[] {
   const { source, lookup, mark } = input
   const all = linesOf(input)
-  const isShown = (line: Line) => {
+  const isShown = (line: SettingLine) => {
     const { origin } = line.use
     if (line.outlook === 'noPod' && isCovered(line, all)) return false
     if (!source) return true
@@ -146,7 +146,7 @@ export function configurationModel(input: ConfigurationInput): readonly KeyGroup
   const keys = source ? keysIn(lookup(source)) : []
   const origins = [
     ...lines.map(({ use }) => use.origin),
-    ...(source ? keys.map((key): Origin => ({ type: 'key', source, key })) : []),
+    ...(source ? keys.map((key): ValueOrigin => ({ type: 'key', source, key })) : []),
   ]
   if (source && origins.length === 0) origins.push({ type: 'key', source })
   const linesByOrigin = groupBy(lines, ({ use }) => originId(use.origin))
@@ -162,10 +162,10 @@ export function configurationModel(input: ConfigurationInput): readonly KeyGroup
 
 /** Keeps `count` lines, the marked ones first. A key without lines counts as one. */
 export function firstLines(groups: readonly KeyGroup[], count: number): readonly KeyGroup[] {
-  const all = groups.flatMap((group): readonly (Line | KeyGroup)[] =>
+  const all = groups.flatMap((group): readonly (SettingLine | KeyGroup)[] =>
     group.lines.length > 0 ? group.lines : [group],
   )
-  const isMarked = (one: Line | KeyGroup) => Number('use' in one && one.isLit)
+  const isMarked = (one: SettingLine | KeyGroup) => Number('use' in one && one.isLit)
   const kept = new Set(all.sort((a, b) => isMarked(b) - isMarked(a)).slice(0, count))
   return groups.flatMap((group) => {
     const lines = group.lines.filter((line) => kept.has(line))

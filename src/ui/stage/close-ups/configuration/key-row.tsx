@@ -7,7 +7,7 @@ import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { usePodHue } from '../../../kinds/workloads/hues'
 import { useCountdown } from '../../../marks/timer-hooks'
 import { Arrow, Box, Name, Status } from '../parts'
-import { excerpt, type KeyGroup, type Line } from './configuration-model'
+import { excerpt, type KeyGroup, type SettingLine } from './configuration-model'
 
 interface Look {
   readonly lookup: Lookup
@@ -134,7 +134,7 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
 }
 
 interface LineProps {
-  readonly line: Line
+  readonly line: SettingLine
   /** The value from which the line's value should be told apart. */
   readonly other: Bytes | undefined
   readonly look: Look
@@ -194,7 +194,7 @@ function Value({ line, other, look }: LineProps) {
   )
 }
 
-function Forecast({ line, isHidden }: { readonly line: Line; readonly isHidden: boolean }) {
+function Forecast({ line, isHidden }: { readonly line: SettingLine; readonly isHidden: boolean }) {
   const { outlook, isStale, word, use, value } = line
   const left = useCountdown(line.refreshAt)
   if (outlook === 'current')

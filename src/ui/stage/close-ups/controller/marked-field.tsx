@@ -1,7 +1,7 @@
 import type { AutoscalerReport } from '#engine/api/autoscaler-report'
 import type { Job } from '#engine/api/generated/batch-v1'
 import type { KubeObject } from '#engine/api/object'
-import type { ControllerPart, Mark } from '#engine/lab/lessons/mark'
+import type { ControllerPart, PicturePart } from '#engine/lab/lessons/mark'
 import { scaleTargetOf } from '../../../kinds/cluster/reconcilers'
 import { ownedDirectly } from '../../../kinds/cluster/related'
 import { podsOfObjects } from '../../../kinds/cluster/target-pods'
@@ -14,7 +14,7 @@ import { Figure } from '../figure'
 
 interface Props {
   readonly object: KubeObject
-  readonly mark: Mark<ControllerPart>
+  readonly mark: PicturePart<ControllerPart>
   readonly report: AutoscalerReport | undefined
 }
 

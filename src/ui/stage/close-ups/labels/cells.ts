@@ -2,9 +2,9 @@
 import type { Pod } from '#engine/api/generated/core-v1'
 import { type LabelRequirement, type Labels, matchesLabels } from '#engine/api/machinery/selectors'
 import { controllerOf, type KubeObject } from '#engine/api/object'
-import type { Column } from './columns'
+import type { SelectorColumn } from './columns'
 
-export interface Cell {
+export interface MatchCell {
   /** Whether the selector matches the labels. Undefined while that is hidden. */
   readonly isMatch?: boolean
   /** Whether the cluster's objects differ from what the match alone suggests. */
@@ -21,7 +21,7 @@ export interface Labeled {
   readonly pod?: Pod
 }
 
-export const selects = ({ requirements }: Column, { labels }: Labeled): boolean =>
+export const selects = ({ requirements }: SelectorColumn, { labels }: Labeled): boolean =>
   requirements !== undefined && matchesLabels(requirements, labels)
 
 function tieText({ kind }: KubeObject, tie: Tie): string {
@@ -42,7 +42,7 @@ const POLICY_TEXTS = {
 }
 
 /** The cell of a pod that matches, and that the API doesn't tie to the column's object. */
-function untiedCell({ object, part }: Column, pod: Pod): Cell {
+function untiedCell({ object, part }: SelectorColumn, pod: Pod): MatchCell {
   const exception = (text: string) => ({ isMatch: true, isException: true, text })
   if (!object) return { isMatch: true, text: 'found' }
   if (object.kind === 'NetworkPolicy') return { isMatch: true, text: POLICY_TEXTS[part] }
@@ -55,7 +55,7 @@ function untiedCell({ object, part }: Column, pod: Pod): Cell {
 }
 
 /** `tie` is `unknown` if the page can't read the objects that would record it. */
-export function cellOf(column: Column, labeled: Labeled, tie: Tie | 'unknown' | undefined): Cell {
+export function cellOf(column: SelectorColumn, labeled: Labeled, tie: Tie | 'unknown' | undefined): MatchCell {
   const { labels, pod } = labeled
   if (selects(column, labeled)) {
     if (!pod || tie === 'unknown') return { isMatch: true, text: 'matches' }
@@ -70,6 +70,6 @@ export function cellOf(column: Column, labeled: Labeled, tie: Tie | 'unknown' | 
 }
 
 /** The cell while explanations are hidden. It has only what the API records. */
-export function hiddenCell({ object }: Column, tie: Tie | 'unknown' | undefined): Cell {
+export function hiddenCell({ object }: SelectorColumn, tie: Tie | 'unknown' | undefined): MatchCell {
   return { text: object && tie && tie !== 'unknown' ? tieText(object, tie) : '' }
 }

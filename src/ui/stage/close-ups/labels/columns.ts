@@ -8,7 +8,7 @@ import { usesSelector } from '#engine/api/networking/service-selector'
 import type { KubeObject } from '#engine/api/object'
 import type { LabelsPart } from '#engine/lab/lessons/mark'
 
-export interface Column {
+export interface SelectorColumn {
   /** Undefined for the selector that the user has typed. */
   readonly object?: KubeObject
   readonly part: Exclude<LabelsPart, 'labels'>
@@ -18,8 +18,8 @@ export interface Column {
   readonly requirements: Requirements | undefined
 }
 
-export function columnsOf(object: KubeObject): readonly Column[] {
-  const own = (selector: LabelSelector | undefined): Column => ({
+export function columnsOf(object: KubeObject): readonly SelectorColumn[] {
+  const own = (selector: LabelSelector | undefined): SelectorColumn => ({
     object,
     part: 'selector',
     requirements: selectorRequirements(selector),
@@ -58,7 +58,7 @@ function peerColumns(
   object: KubeObject,
   part: 'from' | 'to',
   rules: readonly (readonly NetworkPolicyPeer[] | undefined)[],
-): readonly Column[] {
+): readonly SelectorColumn[] {
   return rules.flatMap((peers = [], rule) =>
     peers.flatMap(({ podSelector, namespaceSelector }, peer) => {
       if (!podSelector || namespaceSelector) return []

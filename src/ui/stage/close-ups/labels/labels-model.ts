@@ -3,10 +3,10 @@ import type { Pod } from '#engine/api/generated/core-v1'
 import { matchesLabels, type Requirements } from '#engine/api/machinery/selectors'
 import { controllerOf, type KubeObject } from '#engine/api/object'
 import { templateOf } from '#engine/explain/references/pod-template'
-import type { LabelsPart, Mark } from '#engine/lab/lessons/mark'
+import type { LabelsPart, PicturePart } from '#engine/lab/lessons/mark'
 import { groupBy } from '#engine/std/group-by'
-import { type Cell, cellOf, hiddenCell, type Labeled, selects, type Tie } from './cells'
-import { type Column, columnsOf } from './columns'
+import { type MatchCell, cellOf, hiddenCell, type Labeled, selects, type Tie } from './cells'
+import { type SelectorColumn, columnsOf } from './columns'
 
 const COLUMNS_MAX = 6
 
@@ -17,7 +17,7 @@ const GENERATED_KEY =
 export interface LabelsInput {
   /** The object that the close-up was opened for. Undefined if it doesn't exist. */
   readonly subject: KubeObject | undefined
-  readonly mark?: Mark<LabelsPart> | undefined
+  readonly mark?: PicturePart<LabelsPart> | undefined
   /** The namespace's workloads, Services, budgets and policies. */
   readonly objects: readonly KubeObject[]
   readonly pods: readonly Pod[]
@@ -32,21 +32,21 @@ interface Source extends Labeled {
   readonly object: KubeObject
 }
 
-export interface Row {
+export interface LabelsRow {
   /** The workload whose template this is, or else the first pod. */
   readonly object: KubeObject
   /** Empty for a template. */
   readonly pods: readonly Pod[]
   readonly labels: readonly { key: string; value: string; isLit: boolean }[]
   readonly foldedKeys: readonly string[]
-  readonly cells: readonly Cell[]
+  readonly cells: readonly MatchCell[]
 }
 
 export interface LabelsModel {
-  readonly columns: readonly Column[]
+  readonly columns: readonly SelectorColumn[]
   /** The number of further selectors that concern the rows. */
   readonly moreCount: number
-  readonly rows: readonly Row[]
+  readonly rows: readonly LabelsRow[]
 }
 
 /** A Deployment stands for its ReplicaSets, and a CronJob for its Jobs. */
@@ -59,7 +59,7 @@ function sourceOf(object: KubeObject): Source | undefined {
   return template && { object, pod, labels: template.metadata?.labels ?? {} }
 }
 
-export const isMarked = ({ subject, mark }: LabelsInput, column: Column): boolean =>
+export const isMarked = ({ subject, mark }: LabelsInput, column: SelectorColumn): boolean =>
   subject !== undefined &&
   column.object === subject &&
   column.part === mark?.part &&
@@ -80,7 +80,7 @@ function chooseColumns(
   input: LabelsInput,
   others: readonly KubeObject[],
   sources: readonly Source[],
-): readonly Column[] {
+): readonly SelectorColumn[] {
   const { subject, hides, typed } = input
   if (typed) return [{ part: 'selector', requirements: typed }]
   const own = (subject ? columnsOf(subject) : []).toSorted(
@@ -91,7 +91,7 @@ function chooseColumns(
   const concerned = sources.filter(
     (one) => isOwn(input, one) || own.some((column) => selects(column, one)),
   )
-  const selectsAny = (column: Column, some: readonly Source[]) =>
+  const selectsAny = (column: SelectorColumn, some: readonly Source[]) =>
     some.some((one) => selects(column, one))
   return [
     ...own,
@@ -101,9 +101,9 @@ function chooseColumns(
 }
 
 /** Orders the rows, because a low frame folds the last ones. */
-function rankOf(input: LabelsInput, columns: readonly Column[], source: Source): number {
+function rankOf(input: LabelsInput, columns: readonly SelectorColumn[], source: Source): number {
   const { subject, typed, hides } = input
-  const selectsIt = (column: Column) => !hides && selects(column, source)
+  const selectsIt = (column: SelectorColumn) => !hides && selects(column, source)
   const reasons = [
     typed && source.pod && selectsIt(columns[0]!),
     source.object === subject,
@@ -117,12 +117,12 @@ function rankOf(input: LabelsInput, columns: readonly Column[], source: Source):
   return reasons.findIndex(Boolean)
 }
 
-function rowOf(input: LabelsInput, columns: readonly Column[], source: Source): Row {
+function rowOf(input: LabelsInput, columns: readonly SelectorColumn[], source: Source): LabelsRow {
   const { object, pod, labels } = source
   const { hides, tieOf } = input
   const marked = columns.find((column) => isMarked(input, column))
   const lighting = marked ? [marked] : columns
-  const termsOf = (some: readonly Column[], key: string) =>
+  const termsOf = (some: readonly SelectorColumn[], key: string) =>
     some.flatMap(({ requirements = [] }) => requirements.filter((one) => one.key === key))
   const isFolded = (key: string) => GENERATED_KEY.test(key) && termsOf(columns, key).length === 0
   const isLit = (key: string) =>
@@ -143,7 +143,7 @@ function rowOf(input: LabelsInput, columns: readonly Column[], source: Source): 
 }
 
 /** Pods share a row if they have the same owner, labels and cells. */
-function shareRows(rows: readonly Row[]): readonly Row[] {
+function shareRows(rows: readonly LabelsRow[]): readonly LabelsRow[] {
   const groups = groupBy(rows, ({ object, pods, labels, foldedKeys, cells }) =>
     pods.length > 0
       ? JSON.stringify([labels, foldedKeys, cells, controllerOf(object)?.uid])

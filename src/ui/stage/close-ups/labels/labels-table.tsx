@@ -4,10 +4,10 @@ import { controllerOf } from '#engine/api/object'
 import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { usePodHue } from '../../../kinds/workloads/hues'
 import { Box, Name } from '../parts'
-import type { Cell } from './cells'
-import type { Column } from './columns'
+import type { MatchCell } from './cells'
+import type { SelectorColumn } from './columns'
 import { LabelButton } from './label-button'
-import { isMarked, type LabelsInput, type Row } from './labels-model'
+import { isMarked, type LabelsInput, type LabelsRow as Row } from './labels-model'
 
 /** The kinds whose names would widen their columns. */
 const SHORT_KINDS: { readonly [kind: string]: string } = {
@@ -17,7 +17,7 @@ const SHORT_KINDS: { readonly [kind: string]: string } = {
 
 interface Props {
   readonly input: LabelsInput
-  readonly columns: readonly Column[]
+  readonly columns: readonly SelectorColumn[]
   readonly rows: readonly Row[]
 }
 
@@ -48,7 +48,7 @@ export function LabelsTable({ input, columns, rows }: Props) {
   )
 }
 
-function ColumnHead({ column, isLit }: { readonly column: Column; readonly isLit: boolean }) {
+function ColumnHead({ column, isLit }: { readonly column: SelectorColumn; readonly isLit: boolean }) {
   const { object, part, requirements } = column
   const terms = requirements?.map((one) => formatRequirements([one]))
   const { kind = 'Your selector' } = object ?? {}
@@ -144,7 +144,7 @@ function RowName({ row: { object, pods } }: { readonly row: Row }) {
   )
 }
 
-function CellView({ cell: { isMatch, isException, text } }: { readonly cell: Cell }) {
+function CellView({ cell: { isMatch, isException, text } }: { readonly cell: MatchCell }) {
   const Icon = isException ? TriangleAlert : isMatch ? Check : Minus
   const tone = isException ? 'amber' : isMatch ? 'green' : 'grey'
   return (

@@ -10,7 +10,7 @@ import { containerViews } from '../../../kinds/pod/container-view'
 const SEPARATE_LINES_MAX = 3
 
 /** What a pod's container runs. */
-export interface Run {
+export interface RunningImage {
   /** Undefined unless it has started from the picture's image. */
   readonly digest?: string | undefined
   /** Undefined unless its spec names another image, as during a rollout. */
@@ -25,7 +25,7 @@ export interface WorkerRow {
   readonly cache: { readonly digest: string } | 'none' | 'unknown'
   /** Whether the pull policy keeps the next container's start from asking the registry. */
   readonly skipsPull: boolean
-  readonly groups: readonly { readonly run: Run; readonly pods: readonly Pod[] }[]
+  readonly groups: readonly { readonly run: RunningImage; readonly pods: readonly Pod[] }[]
 }
 
 export interface ImageModel {
@@ -55,7 +55,7 @@ const viewOf = (pod: Pod, name: string) =>
 
 const isImageFailure = (word: string) => word.includes('Image')
 
-function runOf(pod: Pod, { container: { name, image }, offMachines }: Input): Run {
+function runOf(pod: Pod, { container: { name, image }, offMachines }: Input): RunningImage {
   const { container, word, tone, startedAt, imageID = '' } = viewOf(pod, name)!
   if (offMachines.includes(pod.spec.nodeName ?? ''))
     return { status: { word: 'Off', tone: 'grey' } }

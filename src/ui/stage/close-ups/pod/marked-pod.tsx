@@ -1,5 +1,5 @@
 import type { Pod } from '#engine/api/generated/core-v1'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import { hidesExplanations, spoilersStore } from '../../../session/teaching/spoilers'
 import { Figure } from '../figure'
 import { Status } from '../parts'
@@ -10,7 +10,7 @@ import { type PodModel, podModel } from './pod-model'
 interface Props {
   readonly pod: Pod
   readonly model: PodModel
-  readonly mark: Mark<FigurePart>
+  readonly mark: PicturePart<FigurePart>
   /** The template of the pod's workload, which may have changed since the pod was created. */
   readonly template?: Pod | undefined
   /** Replaces the log's last line. */

@@ -4,7 +4,7 @@ import { type CSSProperties, useMemo, useSyncExternalStore } from 'react'
 import type { Pod } from '#engine/api/generated/core-v1'
 import { type KubeObject, keyOf } from '#engine/api/object'
 import { longText } from '#engine/lab/diagnosis/text'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { statusWithoutRelated } from '../../../kinds/built-in-kinds'
 import { diagnosisOf, entryFor } from '../../../kinds/cluster/diagnosis'
@@ -66,7 +66,7 @@ export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp<'pod
 interface TemplateProps {
   readonly workload: KubeObject
   readonly pod: Pod
-  readonly mark: Mark<FigurePart> | undefined
+  readonly mark: PicturePart<FigurePart> | undefined
 }
 
 /** The template of a workload that has no pod, and the reason. */
@@ -105,7 +105,7 @@ function Template({ workload, pod, mark }: TemplateProps) {
 interface LivePodProps {
   readonly pod: Pod
   readonly view: PodView
-  readonly mark: Mark<FigurePart> | undefined
+  readonly mark: PicturePart<FigurePart> | undefined
   /** Undefined unless the close-up is about the pod's workload. */
   readonly template: Pod | undefined
 }

@@ -2,9 +2,9 @@
 import type { LifecycleHandler, Pod, Volume } from '#engine/api/generated/core-v1'
 import { controllerOf } from '#engine/api/object'
 import { containerShouldRestart } from '#engine/api/workloads/container-restart'
-import type { Mark, PodPart } from '#engine/lab/lessons/mark'
+import type { PicturePart, PodPart } from '#engine/lab/lessons/mark'
 import { formatCount } from '../../../base/words'
-import type { FieldFigure, Meter, Step } from '../../../kinds/field-figure'
+import type { FieldFigure, FigureMeter, FigureStep } from '../../../kinds/field-figure'
 import { containerUse, usageText } from '../../../kinds/load/usage'
 import { type ContainerModel, latestResults, type PodModel } from './pod-model'
 
@@ -15,7 +15,7 @@ const NOT_SET = 'not set'
 export type FigurePart = Exclude<PodPart, 'image'>
 
 interface Request {
-  readonly mark: Mark<FigurePart>
+  readonly mark: PicturePart<FigurePart>
   /** Whether the page hides causes. */
   readonly isHidden: boolean
 }
@@ -27,7 +27,7 @@ interface Subject extends Request {
 }
 
 /** Returns the mark's container. For a field of the pod, it is one in trouble or at work. */
-export function markedContainer({ containers }: PodModel, mark: Mark): ContainerModel {
+export function markedContainer({ containers }: PodModel, mark: PicturePart): ContainerModel {
   return (
     containers.find(({ container }) => container.name === mark.container) ??
     containers.find(({ tone }) => tone === 'red') ??
@@ -71,7 +71,7 @@ function commandFigure({ marked }: Subject): FieldFigure {
   const startError = end?.reason === 'StartError' ? end.message : undefined
   const { command, args } = container
   const { entrypoint, cmd } = actual?.image ?? {}
-  const instruction = (name: string, words?: readonly string[], note?: string): Step => ({
+  const instruction = (name: string, words?: readonly string[], note?: string): FigureStep => ({
     label: `The image's ${name}`,
     text: words ? commandLine(words) || 'none' : 'unknown',
     note: note ?? (words?.length ? 'used' : undefined),
@@ -124,12 +124,12 @@ function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFig
   const killing = restarts ? 'is killed and restarted' : 'is killed, and not restarted'
   const grace = probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
   const isReached = failures >= failureThreshold
-  const checks: Step = {
+  const checks: FigureStep = {
     label: 'The kubelet checks',
     text: `every ${periodSeconds} s`,
     note: delay ? `after the first ${delay} s` : undefined,
   }
-  const latest: Step = {
+  const latest: FigureStep = {
     label: failures > 0 ? `${formatCount(failures, 'failure')} in a row` : 'Latest results',
     results,
     text: results.length === 0 ? 'none yet' : undefined,
@@ -137,7 +137,7 @@ function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFig
     tone: results.length === 0 ? undefined : isFailing ? 'red' : 'green',
     follows: true,
   }
-  const outcome: Step = {
+  const outcome: FigureStep = {
     label: `At failureThreshold ${failureThreshold}`,
     text:
       type === 'readiness' ? 'the pod is taken out of its Services' : `the container ${killing}`,
@@ -159,10 +159,10 @@ function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFig
 function lifecycleFigure({ pod, marked: { container, actual }, mark }: Subject): FieldFigure {
   const { postStart, preStop, stopSignal = actual?.image?.stopSignal } = container.lifecycle ?? {}
   const { terminationGracePeriodSeconds: grace = 30 } = pod.spec
-  const hook = (label: string, handler: LifecycleHandler | undefined, note: string): Step =>
+  const hook = (label: string, handler: LifecycleHandler | undefined, note: string): FigureStep =>
     handler ? { label, text: handlerText(handler), note } : { label, text: 'none', isAbsent: true }
   const hooks = Object.keys(container.lifecycle ?? {}).join(', ') || NOT_SET
-  const stopping: readonly Step[] = [
+  const stopping: readonly FigureStep[] = [
     hook('To stop: preStop', preStop, 'runs first'),
     {
       label: 'Then the stop signal',
@@ -190,19 +190,19 @@ function lifecycleFigure({ pod, marked: { container, actual }, mark }: Subject):
 function restartFigure({ pod, marked, mark }: Subject): FieldFigure {
   const { name, restartPolicy: own, restartPolicyRules: rules = [] } = marked.container
   const policy = own ?? pod.spec.restartPolicy
-  const exit = (label: string, code: number): Step => {
+  const exit = (label: string, code: number): FigureStep => {
     if (marked.role === 'init' && code === 0)
       return { label, text: 'this init container is done', isAbsent: true, isForecast: true }
     const restarts = containerShouldRestart(undefined, { name, restartPolicy: policy }, code)
     const text = restarts ? 'it is restarted in this pod' : "it isn't restarted"
     return { label, text, isAbsent: !restarts, isForecast: true }
   }
-  const exceptions = rules.map(({ action, exitCodes }): Step => {
+  const exceptions = rules.map(({ action, exitCodes }): FigureStep => {
     const label = `Exit code ${exitCodes?.operator} ${exitCodes?.values?.join(', ')}`
     return { label, text: action, isForecast: true }
   })
   const code = marked.exitCode ?? marked.lastEnd?.exitCode
-  const soFar: Step = {
+  const soFar: FigureStep = {
     label: `${name} so far`,
     text: formatCount(marked.restarts, 'restart'),
     note: code === undefined ? 'no exit yet' : `last exit code ${code}`,
@@ -225,7 +225,7 @@ function restartFigure({ pod, marked, mark }: Subject): FieldFigure {
 function initFigure({ model: { containers } }: Subject): FieldFigure {
   const inits = containers.filter(({ role }) => role === 'init' || role === 'sidecar')
   const mains = containers.filter(({ role }) => role === 'main')
-  const step = (label: string, group: readonly ContainerModel[], index: number): Step => ({
+  const step = (label: string, group: readonly ContainerModel[], index: number): FigureStep => ({
     label,
     text: group.map(({ container }) => container.name).join(', '),
     note: [...new Set(group.map(({ word }) => word))].join(', '),
@@ -251,11 +251,11 @@ function limitsFigure({ pod, marked }: Subject): FieldFigure {
   const { usage, throttledPercent } = actual ?? {}
   const { cpu, memory } = containerUse(pod, container, usage ?? { cpu: 0, memory: 0 })
   const isKilled = latestEnd(marked)?.reason === 'OOMKilled'
-  const killing: readonly Step[] = [
+  const killing: readonly FigureStep[] = [
     { label: 'Its latest run', text: 'ran out of memory' },
     { label: 'The kernel killed it', text: 'OOMKilled', tone: 'red', follows: true },
   ]
-  const meters = [cpu, memory].flatMap(({ resource, used, limit }): Meter[] => {
+  const meters = [cpu, memory].flatMap(({ resource, used, limit }): FigureMeter[] => {
     // An empty bar would say the opposite of what happened.
     if (!limit || isKilled) return []
     const isThrottled = resource === 'cpu' && throttledPercent !== undefined
@@ -290,7 +290,7 @@ function volumeFigure({ pod, model, mark }: Subject): FieldFigure {
   const { name, kind, source, files } = volume
   const { emptyDir = {} } = pod.spec.volumes?.find((one) => one.name === name) ?? {}
   const settings = Object.entries(emptyDir).map((entry) => entry.join(' '))
-  const users = model.containers.flatMap(({ container, mounts }): Step[] => {
+  const users = model.containers.flatMap(({ container, mounts }): FigureStep[] => {
     const own = mounts.filter((mount) => mount.name === name)
     const paths = own.map(({ mountPath, readOnly }) => mountPath + (readOnly ? ' (readOnly)' : ''))
     return own.length > 0

@@ -5,8 +5,8 @@ import type {
   PodInspection,
   ProbeInspection,
 } from '#engine/lab/inspections/inspection'
-import type { Mark } from '#engine/lab/lessons/mark'
-import type { Result } from '../../../kinds/field-figure'
+import type { PicturePart } from '#engine/lab/lessons/mark'
+import type { FigureResult } from '../../../kinds/field-figure'
 import { type ContainerView, containerViews } from '../../../kinds/pod/container-view'
 
 export interface ContainerModel extends Omit<ContainerView, 'probes'> {
@@ -46,7 +46,7 @@ function sourceOf(volume: Volume): Pick<VolumeModel, 'kind' | 'source'> {
 }
 
 /** False for a pod from an earlier template that lacks the marked container or volume. */
-export function hasMarkedPart({ spec }: Pod, mark: Mark | undefined): boolean {
+export function hasMarkedPart({ spec }: Pod, mark: PicturePart | undefined): boolean {
   const has = (items: readonly { readonly name: string }[], wanted: string | undefined) =>
     wanted === undefined || items.some(({ name }) => name === wanted)
   const { initContainers = [], containers, volumes = [] } = spec
@@ -90,7 +90,7 @@ export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFa
 }
 
 /** Returns a probe's latest results, oldest first. Each has its number among all results. */
-export function latestResults({ history }: ProbeInspection, countMax: number): readonly Result[] {
+export function latestResults({ history }: ProbeInspection, countMax: number): readonly FigureResult[] {
   const { count = 0, successBits = 0 } = history ?? {}
   const ages = [...Array(Math.min(count, countMax)).keys()].reverse()
   return ages.map((age) => ({ number: count - age, isSuccess: ((successBits >> age) & 1) === 1 }))

@@ -1,6 +1,6 @@
 // The model of the scheduler's close-up: what a pod asks for, and a decision as a few rows of nodes.
 import type { NodeSelectorTerm, Pod } from '#engine/api/generated/core-v1'
-import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
+import type { InspectedDecision } from '#engine/lab/inspections/inspection'
 import { groupBy } from '#engine/std/group-by'
 import { compareNaturally } from '#engine/std/natural-order'
 import { formatCount } from '../../../base/words'
@@ -36,7 +36,7 @@ export function nodeRowsOf({
   feasible,
   rejected,
   scores,
-}: SchedulingDecision): NodeRows {
+}: InspectedDecision): NodeRows {
   const groups = groupBy(
     rejected.toSorted((a, b) => compareNaturally(a.node, b.node)),
     ({ node, reasons }) => (evaluated > ROWS_MAX ? reasons.join() : node),
@@ -82,7 +82,7 @@ export function outcomeOf({
   evaluated,
   scores,
   preemption,
-}: SchedulingDecision): string {
+}: InspectedDecision): string {
   if (preemption) {
     const [first = '', ...others] = preemption.victims
     const victims = others.length > 0 ? formatCount(others.length + 1, 'pod') : first.split('/')[1]

@@ -10,7 +10,7 @@ import type {
 import { selectorMatches } from '#engine/api/machinery/selectors'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { taintText, tolerates } from '#engine/api/workloads/toleration'
-import type { Mark, SchedulerPart } from '#engine/lab/lessons/mark'
+import type { PicturePart, SchedulerPart } from '#engine/lab/lessons/mark'
 import { formatCount } from '../../../base/words'
 import { selectorText } from '../../../kinds/objects/relations'
 import { nodeTermText } from './node-rows'
@@ -24,7 +24,7 @@ interface Rule {
 /** Leaves out the prefix of a well-known label, which is long and the same for all. */
 const shorten = (text: string) => text.replace(/\b(topology\.|node\.)?kubernetes\.io\//g, '…/')
 
-function requestsRule({ containers, initContainers = [] }: PodSpec, mark: Mark): Rule {
+function requestsRule({ containers, initContainers = [] }: PodSpec, mark: PicturePart): Rule {
   const all = [...initContainers, ...containers]
   const { requests = {} } = all.find(({ name }) => name === mark.container)?.resources ?? {}
   return {
@@ -197,7 +197,7 @@ function spreadFacts(node: Node, context: PlacementContext): readonly string[] {
 }
 
 interface Placement {
-  ruleOf(spec: PodSpec, mark: Mark): Rule
+  ruleOf(spec: PodSpec, mark: PicturePart): Rule
   /** Returns the labels, taints or pods of a node that the field is compared with. */
   factsOn(node: Node, context: PlacementContext): readonly string[]
 }

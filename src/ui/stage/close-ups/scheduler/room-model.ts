@@ -3,8 +3,8 @@ import type { Node, Pod } from '#engine/api/generated/core-v1'
 import { requestsOf, roomOn, totalRequests } from '#engine/api/workloads/node-room'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { untoleratedTaints } from '#engine/api/workloads/toleration'
-import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { InspectedDecision } from '#engine/lab/inspections/inspection'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 import { compareNaturally } from '#engine/std/natural-order'
 import { formatCount } from '../../../base/words'
 import { byAge } from '../../../kinds/objects/by-age'
@@ -29,8 +29,8 @@ export function candidatesOf(pods: readonly Pod[]): readonly Pod[] {
 /** Returns the resources to choose from. A pod that requests nothing starts with `pods`. */
 export function resourcesOf(
   pod: Pod | undefined,
-  mark: Mark | undefined,
-  decision: SchedulingDecision | undefined,
+  mark: PicturePart | undefined,
+  decision: InspectedDecision | undefined,
 ): { readonly resources: readonly string[]; readonly initial: string } {
   const requests = [...(pod ? requestsOf(pod) : [])]
   const [requested = 'pods'] = requests.find(([, amount]) => amount > 0) ?? []
@@ -64,7 +64,7 @@ export interface RoomInput {
   readonly resource: string
   readonly nodes: readonly Node[]
   readonly podsByNode: ReadonlyMap<string, readonly Pod[]>
-  readonly decision: SchedulingDecision | undefined
+  readonly decision: InspectedDecision | undefined
 }
 
 function freeTextOf(node: Node, pods: readonly Pod[], resource: string): string {

@@ -5,7 +5,7 @@ import { NODES, PODS } from '#engine/api/resources'
 import { requestsOf, totalRequests } from '#engine/api/workloads/node-room'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import type { PodInspection } from '#engine/lab/inspections/inspection'
-import type { Mark, SchedulerPart } from '#engine/lab/lessons/mark'
+import type { PicturePart, SchedulerPart } from '#engine/lab/lessons/mark'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { shortMachineName } from '../../../kinds/machine/names'
@@ -25,7 +25,7 @@ interface Props {
   readonly pod: Pod
   /** With `pods`, the rows list the pods instead of drawing their requests. */
   readonly resource: string
-  readonly mark: Mark<SchedulerPart> | undefined
+  readonly mark: PicturePart<SchedulerPart> | undefined
   /** Undefined if the scheduler's decision is unknown or hidden. */
   readonly inspection: PodInspection | undefined
   readonly isActive: boolean

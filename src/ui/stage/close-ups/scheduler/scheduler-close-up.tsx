@@ -2,7 +2,7 @@ import './scheduler-close-up.css'
 import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { Pod } from '#engine/api/generated/core-v1'
 import { controllerOf } from '#engine/api/object'
-import type { PodInspection, SchedulingDecision } from '#engine/lab/inspections/inspection'
+import type { PodInspection, InspectedDecision } from '#engine/lab/inspections/inspection'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { templatePod, useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
@@ -190,7 +190,7 @@ function BoundBy({ pod, machine }: { readonly pod: Pod; readonly machine: string
   )
 }
 
-function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
+function Nodes({ decision }: { readonly decision: InspectedDecision }) {
   const { rows, plugins, shared, omitted } = nodeRowsOf(decision)
   const strategy = FAVORS[decision.scoringStrategy ?? '']
   const favors = (plugin: string) =>

@@ -11,7 +11,7 @@ import type { KubeObject } from '#engine/api/object'
 import { predictLabels, templateOf } from '#engine/explain/references/pod-template'
 import { shortImage } from '#engine/lab/explanations/pod-names'
 import type { PodInspection } from '#engine/lab/inspections/inspection'
-import type { Mark } from '#engine/lab/lessons/mark'
+import type { PicturePart } from '#engine/lab/lessons/mark'
 
 /** Formats a port like the item of a mark: `80`, `53/UDP`. */
 export const portText = (port: number | string, protocol = 'TCP'): string =>
@@ -68,7 +68,7 @@ export interface Declared {
 }
 
 /** Undefined unless the object is a workload. If the marked port is gone, it takes the others. */
-export function declaredPorts(workload: KubeObject, mark: Mark | undefined): Declared | undefined {
+export function declaredPorts(workload: KubeObject, mark: PicturePart | undefined): Declared | undefined {
   const spec = templateOf(workload)?.spec
   if (!spec) return undefined
   const all = [...spec.containers, ...(spec.initContainers ?? [])]

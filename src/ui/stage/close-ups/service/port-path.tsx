@@ -7,7 +7,7 @@ import { targetPortOf } from '#engine/api/networking/target-port'
 import { keyOf } from '#engine/api/object'
 import { ENDPOINTSLICES, SERVICES } from '#engine/api/resources'
 import { balancerAddresses } from '#engine/lab/entrances/addresses'
-import type { Mark, ServicePart } from '#engine/lab/lessons/mark'
+import type { PicturePart, ServicePart } from '#engine/lab/lessons/mark'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { podIp } from '../../../kinds/pod/phase'
@@ -23,7 +23,7 @@ import { podRows } from './service-model'
 
 interface ServiceProps {
   readonly service: Service
-  readonly mark: Mark<ServicePart> | undefined
+  readonly mark: PicturePart<ServicePart> | undefined
 }
 
 /** `port` is undefined for a Service without ports. */
@@ -31,7 +31,7 @@ type PortProps = ServiceProps & { readonly port: ServicePort | undefined }
 
 interface FieldProps extends ComponentProps<'span'> {
   readonly name: string
-  readonly mark?: Mark | undefined
+  readonly mark?: PicturePart | undefined
 }
 
 /** A value under the name of its field. It is outlined if that field is the marked one. */

@@ -4,7 +4,7 @@ import type { Pod, Service } from '#engine/api/generated/core-v1'
 import { selectorTerms } from '#engine/api/networking/service-selector'
 import { keyOf } from '#engine/api/object'
 import { ENDPOINTSLICES } from '#engine/api/resources'
-import type { Mark, ServicePart } from '#engine/lab/lessons/mark'
+import type { PicturePart, ServicePart } from '#engine/lab/lessons/mark'
 import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { labelsActions } from '../../../commands/close-up-actions'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
@@ -65,7 +65,7 @@ export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp<
 
 interface DiagramProps {
   readonly service: Service
-  readonly mark: Mark<ServicePart> | undefined
+  readonly mark: PicturePart<ServicePart> | undefined
   readonly declared: Declared | undefined
 }
 

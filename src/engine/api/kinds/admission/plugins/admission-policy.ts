@@ -1,6 +1,6 @@
 // The MutatingAdmissionPolicy and ValidatingAdmissionPolicy plugins. They only decide whether any
 // policy may apply; `api/cel/admission` evaluates the policies, and is loaded lazily.
-import type { Policy } from '../../../cel/admission/invocations'
+import type { AdmissionPolicy } from '../../../cel/admission/invocations'
 import {
   MUTATINGPOLICIES,
   MUTATINGPOLICYBINDINGS,
@@ -23,7 +23,7 @@ function isExempt(target: AdmissionTarget): boolean {
 }
 
 function anyRuleMatches(
-  policies: readonly Policy[],
+  policies: readonly AdmissionPolicy[],
   attributes: AdmissionAttributes,
   context: AdmissionContext,
 ): boolean {

@@ -1,7 +1,7 @@
 // Asks a backend whether a pod's images may run: `plugin/pkg/admission/imagepolicy`.
 import { formatGoDuration } from '../../../../std/go-duration'
 import type { Pod } from '../../../generated/core-v1'
-import type { OpenFile } from '../../../pki/files'
+import type { PkiFileReader } from '../../../pki/files'
 import { loadKubeconfig } from '../../../pki/kubeconfig'
 import { PODS } from '../../../resources'
 import { ConfigError, type ConfigOf, decodeConfig } from '../../../schema/config-file'
@@ -29,7 +29,7 @@ const cachedResponsesMax = 1024
 /** `now` returns microseconds. Throws a `ConfigError` if `text` or its kubeconfig is invalid. */
 export function imagePolicyWebhook(
   text: string,
-  open: OpenFile,
+  open: PkiFileReader,
   now: () => number,
 ): AdmissionPlugin {
   if (!text) throw new ConfigError('no config specified')

@@ -1,6 +1,6 @@
 import { NAMESPACES } from '../../../resources'
 import type { AdmissionContext, Waiting } from '../context'
-import { type AdmissionPlugin, allowed, type Verdict } from '../plugin'
+import { type AdmissionPlugin, allowed, type AdmissionVerdict } from '../plugin'
 
 /**
  * Creates the namespace of a new object if it is missing
@@ -15,7 +15,7 @@ export const namespaceAutoProvision: AdmissionPlugin = {
     dryRun || context.get(NAMESPACES, '', namespace) ? undefined : provision(namespace, context),
 }
 
-function* provision(name: string, context: AdmissionContext): Waiting<Verdict> {
+function* provision(name: string, context: AdmissionContext): Waiting<AdmissionVerdict> {
   const created = yield* context.create(NAMESPACES, { metadata: { name } })
   return created.ok || created.status.reason === 'AlreadyExists' ? allowed : created
 }

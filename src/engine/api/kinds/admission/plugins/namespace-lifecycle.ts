@@ -2,7 +2,7 @@ import type { Namespace } from '../../../generated/core-v1'
 import { notFoundStatus } from '../../../machinery/status'
 import { NAMESPACES } from '../../../resources'
 import { type AdmissionAttributes, isResource } from '../attributes'
-import { groupResource, type Rejection, reject } from '../context'
+import { groupResource, type AdmissionRejection, reject } from '../context'
 import { type AdmissionPlugin, allowed, forbid } from '../plugin'
 
 const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
@@ -34,7 +34,7 @@ export const namespaceLifecycle: AdmissionPlugin = {
 const isTerminating = ({ metadata, status }: Namespace): boolean =>
   metadata.deletionTimestamp !== undefined || status?.phase === 'Terminating'
 
-function rejectTerminating(attributes: AdmissionAttributes): Rejection {
+function rejectTerminating(attributes: AdmissionAttributes): AdmissionRejection {
   const { namespace } = attributes
   const reason = `unable to create new content in namespace ${namespace} because it is being terminated`
   const { status } = forbid(attributes, reason)

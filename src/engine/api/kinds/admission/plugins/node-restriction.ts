@@ -21,14 +21,14 @@ import type { AdmissionAttributes } from '../attributes'
 import {
   type AdmissionContext,
   groupResource,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type Waiting,
 } from '../context'
-import { type AdmissionPlugin, allowed, forbid, type Verdict } from '../plugin'
+import { type AdmissionPlugin, allowed, forbid, type AdmissionVerdict } from '../plugin'
 
 /** The reason for a 403, another error, or undefined if the request is allowed. */
-type Refusal = string | Rejection | undefined
+type Refusal = string | AdmissionRejection | undefined
 
 type Check = (
   node: string,
@@ -68,11 +68,11 @@ export const nodeRestriction: AdmissionPlugin = {
   },
 }
 
-function verdictOf(attributes: AdmissionAttributes, refusal: Refusal): Verdict {
+function verdictOf(attributes: AdmissionAttributes, refusal: Refusal): AdmissionVerdict {
   return typeof refusal === 'string' ? forbid(attributes, refusal) : (refusal ?? allowed)
 }
 
-function* awaitVerdict(attributes: AdmissionAttributes, check: Waiting<Refusal>): Waiting<Verdict> {
+function* awaitVerdict(attributes: AdmissionAttributes, check: Waiting<Refusal>): Waiting<AdmissionVerdict> {
   return verdictOf(attributes, yield* check)
 }
 

@@ -3,8 +3,8 @@ import type { Labels } from '../../../machinery/selectors'
 import { unknownErrorStatus } from '../../../machinery/status'
 import { NAMESPACES, PODS } from '../../../resources'
 import { type AdmissionAttributes, isCreateOf } from '../attributes'
-import { type AdmissionContext, type Rejection, reject } from '../context'
-import { type AdmissionPlugin, allowed, forbid, mutated, type Verdict } from '../plugin'
+import { type AdmissionContext, type AdmissionRejection, reject } from '../context'
+import { type AdmissionPlugin, allowed, forbid, mutated, type AdmissionVerdict } from '../plugin'
 
 const annotation = 'scheduler.alpha.kubernetes.io/node-selector'
 
@@ -33,7 +33,7 @@ export function podNodeSelector(configured: ReadonlyMap<string, string>): Admiss
       const selecting: Pod = { ...pod, spec: { ...pod.spec, nodeSelector } }
       return mutated(selecting)
     },
-    validate(attributes): Verdict | undefined {
+    validate(attributes): AdmissionVerdict | undefined {
       const whitelist = parseSelector(configured.get(attributes.namespace))
       if (!(whitelist instanceof Map)) return whitelist
       if (ownLabels(attributes).every(([key, value]) => whitelist.get(key) === value))
@@ -50,7 +50,7 @@ const ownLabels = ({ object }: AdmissionAttributes) =>
   Object.entries((object as Pod).spec.nodeSelector ?? {})
 
 /** Undefined if the selector is empty. */
-function parseSelector(text: string | undefined): Map<string, string> | Rejection | undefined {
+function parseSelector(text: string | undefined): Map<string, string> | AdmissionRejection | undefined {
   if (!text) return undefined
   const pairs = text.split(',').map((pair) => pair.split('=').map((part) => part.trim()))
   const invalid = pairs.find((pair) => pair.length !== 2)

@@ -4,7 +4,7 @@ import { PODS, PRIORITYCLASSES } from '../../../resources'
 import { put } from '../../copy-on-write'
 import { type AdmissionAttributes, isCreateOf, isResource, isUpdateOf } from '../attributes'
 import type { AdmissionContext } from '../context'
-import { type AdmissionPlugin, allowed, forbid, mutated, type Verdict } from '../plugin'
+import { type AdmissionPlugin, allowed, forbid, mutated, type AdmissionVerdict } from '../plugin'
 
 /**
  * Sets a pod's priority and preemption policy from its PriorityClass
@@ -56,7 +56,7 @@ function withStoredPriority(pod: Pod, old: Pod): Pod {
 function resolvePriority(
   attributes: AdmissionAttributes,
   found: PriorityClass | undefined,
-): Verdict {
+): AdmissionVerdict {
   const pod = attributes.object as Pod
   const name = pod.spec?.priorityClassName
   if (name && !found) return forbid(attributes, `no PriorityClass with name ${name} was found`)

@@ -12,7 +12,7 @@ import { randomSuffix } from '../../generate-name'
 import { MIRROR_POD_ANNOTATION } from '../../pod/annotations'
 import { type AdmissionAttributes, isCreateOf } from '../attributes'
 import type { AdmissionContext, Waiting } from '../context'
-import { type AdmissionPlugin, forbid, mutated, type Verdict } from '../plugin'
+import { type AdmissionPlugin, forbid, mutated, type AdmissionVerdict } from '../plugin'
 
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
 const VOLUME_PREFIX = 'kube-api-access-'
@@ -41,7 +41,7 @@ export const serviceAccount: AdmissionPlugin = {
 function* awaitAccount(
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Verdict> {
+): Waiting<AdmissionVerdict> {
   const pod = attributes.object as Pod
   const name = accountNameOf(pod)
   const intervalMs = name === 'default' ? 100 + context.randomInt(100) : 0

@@ -12,7 +12,7 @@ import { fail } from '../../../../std/go-template/syntax'
 import {
   type Dict,
   formatTemplateValue,
-  type Value,
+  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { parseIpv4 } from '../../../../std/ipv4'
@@ -23,7 +23,7 @@ import type { RandomBelow } from './random'
 const certificateType = 'sprig.certificate'
 /** The parameters of a certificate: common name, IP addresses, DNS names and days of validity. */
 const subject = 'string slice slice int'
-type Subject = readonly [string, readonly Value[], readonly Value[], number, ...Value[]]
+type Subject = readonly [string, readonly GoValue[], readonly GoValue[], number, ...GoValue[]]
 
 const keySteps = 300_000
 const usages = ['digital signature', 'key encipherment', 'server auth', 'client auth']
@@ -94,13 +94,13 @@ const parseKeyPair = (object: Dict): KeyPair => ({
   key: parseKey(object.Key as string),
 })
 
-function checkString(value: Value, context: string): string {
+function checkString(value: GoValue, context: string): string {
   const text = formatTemplateValue(value)
   spendOnCharacters(text.length)
   return typeof value === 'string' ? text : fail(`${context}: ${text} is not a string`)
 }
 
-function toIpAddress(value: Value): string {
+function toIpAddress(value: GoValue): string {
   const text = checkString(value, 'error parsing ip')
   return (parseIpv4(text) ?? parseIpv6(text)) === undefined
     ? fail(`error parsing ip: ${text}`)

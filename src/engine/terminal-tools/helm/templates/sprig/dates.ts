@@ -11,7 +11,7 @@ import {
   goType,
   Int,
   integerOf,
-  type Value,
+  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { toInt64 } from './numbers'
@@ -23,7 +23,7 @@ const htmlLayout = '2006-01-02'
 /** Go's zero `time.Time`: January 1 of the year 1. */
 const zeroTime = seconds(-62_135_596_800)
 
-const microsOf = (value: Value): Micros | undefined =>
+const microsOf = (value: GoValue): Micros | undefined =>
   goType(value) === timeType ? ((value as Dict).micros as Micros) : undefined
 
 /** Returns the result of a parser, or throws its error message. */
@@ -35,9 +35,9 @@ const orDefault = (result: Micros | string, fallback = 0): Micros =>
 
 export function dateFunctions(now: Micros): Functions {
   /** Reads a time or Unix seconds. Any other value, even a float, stands for the current time. */
-  const timeOf = (date: Value): Micros =>
+  const timeOf = (date: GoValue): Micros =>
     microsOf(date) ?? (integerOf(date) === undefined ? now : seconds(Number(integerOf(date))))
-  const format = (layout: string, date: Value, zone = 'UTC') => {
+  const format = (layout: string, date: GoValue, zone = 'UTC') => {
     spend(zoneSteps)
     return formatLayout(timeOf(date), layout, timeZone(zone)?.offsetAt(timeOf(date) / 1e6).offset)
   }
@@ -83,7 +83,7 @@ function roundDuration(duration: Micros): string {
   return length ? `${Math.floor(total / length)}${unit}` : '0s'
 }
 
-function timeObject(time: Micros): Value {
+function timeObject(time: Micros): GoValue {
   if (!(Math.abs(time) < 2 ** 63)) fail('time out of range')
   spend(100)
   const micros = Math.round(time)

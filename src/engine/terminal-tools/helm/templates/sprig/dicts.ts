@@ -12,7 +12,7 @@ import {
   isTrue,
   keysOf,
   sortedKeys,
-  type Value,
+  type GoValue,
 } from '../../../../std/go-template/values'
 import { setOwn } from '../../../../std/json'
 import { fieldOf } from '../../../../std/plain-object'
@@ -70,7 +70,7 @@ export function omit(dict: Dict, keys: readonly string[]): Dict {
   return copy
 }
 
-function dig(args: readonly Value[]): Value {
+function dig(args: readonly GoValue[]): GoValue {
   if (args.length < 3) fail('dig needs at least three arguments')
   let value = args.at(-1)
   for (const key of args.slice(0, -2)) {
@@ -82,7 +82,7 @@ function dig(args: readonly Value[]): Value {
   return value
 }
 
-function failAssertion(value: Value, type: string): never {
+function failAssertion(value: GoValue, type: string): never {
   fail(`interface conversion: interface {} is ${isNil(value) ? 'nil' : goType(value)}, not ${type}`)
 }
 

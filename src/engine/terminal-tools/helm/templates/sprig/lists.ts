@@ -2,22 +2,22 @@
 
 import { type Functions, func, type TemplateFunction } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
-import { isNil, isTrue, itemsOf, kindOf, type Value } from '../../../../std/go-template/values'
+import { isNil, isTrue, itemsOf, kindOf, type GoValue } from '../../../../std/go-template/values'
 import { nilSlice } from '../values'
 import { withMustVariants } from './must'
 import { toInt64 } from './numbers'
 import { deepEqual } from './reflection'
 
 /** Returns a list's items. For another kind of value, fails with `message` and that kind. */
-function items(list: Value, message: string): readonly Value[] {
+function items(list: GoValue, message: string): readonly GoValue[] {
   if (isNil(list)) fail('runtime error: invalid memory address or nil pointer dereference')
   return itemsOf(list) ?? fail(message.replace('%s', kindOf(list)))
 }
 
-const reader = (name: string, read: (list: readonly Value[]) => Value): TemplateFunction =>
+const reader = (name: string, read: (list: readonly GoValue[]) => GoValue): TemplateFunction =>
   func('any', (list) => read(items(list, `Cannot find ${name} on type %s`)))
 
-const includes = (list: readonly Value[], value: Value): boolean =>
+const includes = (list: readonly GoValue[], value: GoValue): boolean =>
   list.some((item) => deepEqual(item, value))
 
 const push = func('any any', (list, item) => [...items(list, 'Cannot push on type %s'), item])
@@ -26,7 +26,7 @@ export const listFunctions: Functions = {
   list: func('...any', (values) => values),
   tuple: func('...any', (values) => values),
   concat: func('...any', (lists) => {
-    const all: Value[] = []
+    const all: GoValue[] = []
     for (const list of lists) {
       for (const item of items(list, 'Cannot concat type %s as list')) all.push(item)
     }
@@ -61,7 +61,7 @@ export const listFunctions: Functions = {
   }),
 }
 
-function slice(list: Value, bounds: readonly Value[]): Value {
+function slice(list: GoValue, bounds: readonly GoValue[]): GoValue {
   const all = items(list, 'list should be type of slice or array but %s')
   if (all.length === 0) return null
   const [start = 0, end = all.length] = bounds.map((bound) => Number(toInt64(bound)))

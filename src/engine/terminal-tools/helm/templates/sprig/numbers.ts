@@ -7,7 +7,7 @@ import {
   formatTemplateValue,
   Int,
   integerOf,
-  type Value,
+  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { goFloat } from '../../../../std/go-text'
@@ -25,7 +25,7 @@ const foldFloats = (combine: (a: number, b: number) => number): TemplateFunction
 const foldDecimals = (combine: (a: bigint, b: bigint) => bigint): TemplateFunction =>
   func('any ...any', (first, rest) => fromDecimal([first, ...rest].map(toDecimal).reduce(combine)))
 
-const divisor = (value: Value): bigint =>
+const divisor = (value: GoValue): bigint =>
   toInt64(value) || fail('runtime error: integer divide by zero')
 
 export const numberFunctions: Functions = {
@@ -66,7 +66,7 @@ export const numberFunctions: Functions = {
   }),
 }
 
-export function toInt64(value: Value): bigint {
+export function toInt64(value: GoValue): bigint {
   if (typeof value === 'boolean') return BigInt(value)
   if (typeof value === 'number') {
     return Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : -(2n ** 63n)
@@ -78,7 +78,7 @@ export function toInt64(value: Value): bigint {
   return result === int64(result) ? result : 0n
 }
 
-function toFloat(value: Value): number {
+function toFloat(value: GoValue): number {
   if (typeof value !== 'string') return typeof value === 'number' ? value : Number(toInt64(value))
   return /^[-+.\de]+$/i.test(value) && Number.isFinite(Number(value)) ? Number(value) : 0
 }
@@ -88,7 +88,7 @@ const decimalPlaces = 64
 const decimalOne = 10n ** BigInt(decimalPlaces)
 const decimalSteps = 40
 
-function toDecimal(value: Value): bigint {
+function toDecimal(value: GoValue): bigint {
   spend(decimalSteps)
   const float = toFloat(value)
   if (!Number.isFinite(float)) fail(`Cannot create a Decimal from ${goFloat(float)}`)

@@ -9,7 +9,7 @@ import {
   isTrue,
   keysOf,
   kindOf,
-  type Value,
+  type GoValue,
 } from '../../../../std/go-template/values'
 
 export const reflectionFunctions: Functions = {
@@ -28,7 +28,7 @@ export const reflectionFunctions: Functions = {
 }
 
 /** Go's `reflect.DeepEqual`. */
-export function deepEqual(a: Value, b: Value): boolean {
+export function deepEqual(a: GoValue, b: GoValue): boolean {
   spend(typeof a === 'string' ? 1 + a.length / 256 : 1)
   if (a === b) return true
   if (typeof a !== 'object' || goType(a) !== goType(b)) return false

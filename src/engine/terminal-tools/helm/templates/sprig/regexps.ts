@@ -3,7 +3,7 @@ import { type Bytes, losslessTextOf } from '../../../../std/bytes'
 import { spend, spendOnText } from '../../../../std/go-template/limits'
 import { type Functions, func } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
-import { stringBytes, type Value } from '../../../../std/go-template/values'
+import { stringBytes, type GoValue } from '../../../../std/go-template/values'
 import type { Expression, Match } from '../../../../std/regex/expression'
 import { quoteMeta } from '../../../../std/regex/glob'
 import { compileGoRegexp } from '../../../../std/regex/go-regexp'
@@ -67,7 +67,7 @@ export const regexpFunctions: Functions = {
   }),
 }
 
-function find(pattern: string, text: string, count: number): readonly Value[] {
+function find(pattern: string, text: string, count: number): readonly GoValue[] {
   const bytes = stringBytes(text)
   const parts = findAll(compile(pattern), bytes, count).map(([start, end]) =>
     bytes.slice(start, end),
@@ -96,7 +96,7 @@ function replaceAll(pattern: string, text: string, replacement: string): string 
   return losslessTextOf(result + bytes.slice(end))
 }
 
-function splitAtMatches(pattern: string, text: string, count: number): Value {
+function splitAtMatches(pattern: string, text: string, count: number): GoValue {
   if (count === 0) return nilSlice
   if (pattern !== '' && text === '') return stringList([''])
   const bytes = stringBytes(text)

@@ -12,7 +12,7 @@ import {
   itemsOf,
   sliceString,
   stringBytes,
-  type Value,
+  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { stringList } from '../values'
@@ -66,13 +66,13 @@ export const stringFunctions: Functions = {
 }
 
 /** Sprig's `strval`. */
-export function toText(value: Value): string {
+export function toText(value: GoValue): string {
   return formatTemplateValue(
     value instanceof Uint8Array ? losslessTextOf(fromByteArray(value)) : value,
   )
 }
 
-const toTexts = (list: Value): string[] =>
+const toTexts = (list: GoValue): string[] =>
   (itemsOf(list) ?? [list]).filter((item) => !isNil(item)).map(toText)
 
 export function split(text: string, separator: string): string[] {

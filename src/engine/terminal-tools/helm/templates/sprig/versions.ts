@@ -3,10 +3,10 @@
 import { spend } from '../../../../std/go-template/limits'
 import { type Functions, func } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
-import { Int, type Value, withType } from '../../../../std/go-template/values'
+import { Int, type GoValue, withType } from '../../../../std/go-template/values'
 import { goQuote } from '../../../../std/go-text'
 import { compareVersions } from '../../../../std/semver'
-import { formatVersion, parseConstraint, parseVersion, type Version } from '../semver'
+import { formatVersion, parseConstraint, parseVersion, type TemplateVersion } from '../semver'
 
 const versionType = '*semver.Version'
 const parseSteps = 100
@@ -20,14 +20,14 @@ export const versionFunctions: Functions = {
   }),
 }
 
-function parse(text: string): Version {
+function parse(text: string): TemplateVersion {
   spend(parseSteps)
   return parseVersion(text) ?? fail('invalid semantic version')
 }
 
-function versionObject(version: Version, original: string): Value {
+function versionObject(version: TemplateVersion, original: string): GoValue {
   const [major, minor, patch] = version.numbers
-  const comparison = (result: (order: number) => Value) =>
+  const comparison = (result: (order: number) => GoValue) =>
     func(versionType, (other) => result(compareVersions(version, parse(other.original as string))))
   const marshal = () => formatVersion(version)
   const methods: Functions = {

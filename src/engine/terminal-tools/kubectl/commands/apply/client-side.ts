@@ -18,7 +18,7 @@ const maxPatchRetries = 5
 const retryDelay = seconds(1)
 const forceTimeout = seconds(300)
 
-export interface ApplyResult {
+export interface ClientApplyResult {
   readonly object: KubeObject
   readonly operation: 'created' | 'configured' | 'unchanged' | 'serverside-applied'
   /**
@@ -36,7 +36,7 @@ export function* applyClientSide(
   call: Call,
   writer: ObjectWriter,
   target: Target,
-): Task<ApplyResult> {
+): Task<ClientApplyResult> {
   const { resource, namespace, name, source } = target
   const desired = withLastApplied(target.written!)
   const location = objectLocation(namespace, name)
@@ -68,7 +68,7 @@ function* patchLive(
   call: Call,
   writer: ObjectWriter,
   { target, desired, live }: PatchInput,
-): Task<ApplyResult> {
+): Task<ClientApplyResult> {
   const { resource, namespace, name, source } = target
   const location = objectLocation(namespace, name)
   const builtIn = typeOfObject(desired)
@@ -121,7 +121,7 @@ function* deleteAndCreate(
   call: Call,
   writer: ObjectWriter,
   { target, desired, live }: PatchInput,
-): Task<ApplyResult> {
+): Task<ClientApplyResult> {
   const location = objectLocation(target.namespace, target.name)
   const grace = call.flags.number('grace-period')
   yield* writer.delete(target.resource, location, {

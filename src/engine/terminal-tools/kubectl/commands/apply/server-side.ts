@@ -13,7 +13,7 @@ import type { Call } from '../../call'
 import { ServerFailure } from '../../failure'
 import type { Target } from '../../select'
 import { type ObjectWriter, objectLocation } from '../../writing/writing'
-import type { ApplyResult } from './client-side'
+import type { ClientApplyResult } from './client-side'
 
 const conflictHelp = `Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:
@@ -35,7 +35,7 @@ export function* applyServerSide(
   call: Call,
   writer: ObjectWriter,
   target: Target,
-): Task<ApplyResult> {
+): Task<ClientApplyResult> {
   const { resource, namespace, name } = target
   const body = target.written!
   const subresource = call.flags.text('subresource')

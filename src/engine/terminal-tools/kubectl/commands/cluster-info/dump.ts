@@ -5,9 +5,9 @@ import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../../std/bytes'
 import { CliFailure } from '../../../cobra/failure'
 import type { Call, Command } from '../../call'
-import type { ObjectList } from '../../client'
+import type { KubectlList } from '../../client'
 import { interfaceOf } from '../../interface/interface'
-import { type Format, formatOf } from '../../printers/output-format'
+import { type ObjectFormatter, formatOf } from '../../printers/output-format'
 import { typedOrder } from '../../printers/typed-order'
 
 const systemNamespace = 'kube-system'
@@ -57,11 +57,11 @@ function* namespacesOf(call: Call): Task<readonly string[]> {
  */
 class DumpWriter {
   readonly #call: Call
-  readonly #format: Format
+  readonly #format: ObjectFormatter
   readonly #directory: string
   #isFirst = true
 
-  constructor(call: Call, format: Format) {
+  constructor(call: Call, format: ObjectFormatter) {
     this.#call = call
     this.#format = format
     const directory = call.flags.text('output-directory')
@@ -72,7 +72,7 @@ class DumpWriter {
     const { client, flags } = this.#call
     const resource = yield* client.resource(name)
     const path = resourcePath(resource, { namespace })
-    const list = yield* client.request<ObjectList>({ method: 'GET', path })
+    const list = yield* client.request<KubectlList>({ method: 'GET', path })
     const items = flags.is('show-managed-fields')
       ? list.items
       : list.items.map(withoutManagedFields)

@@ -5,10 +5,10 @@ import { CliFailure } from '../../../cobra/failure'
 import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { absolutePath } from '../../kubeconfig'
-import { ConfigFiles, type Section } from './config-files'
+import { ConfigFiles, type KubeconfigSection } from './config-files'
 import { rejectWrongArgCount } from './contexts'
 
-const listCommand = (path: string, section: Section): Command => ({
+const listCommand = (path: string, section: KubeconfigSection): Command => ({
   ...interfaceOf(path),
   *run(call) {
     const names = new ConfigFiles(call).entries(section).keys()
@@ -16,7 +16,7 @@ const listCommand = (path: string, section: Section): Command => ({
   },
 })
 
-const deleteCommand = (path: string, section: Section, noun: string): Command => ({
+const deleteCommand = (path: string, section: KubeconfigSection, noun: string): Command => ({
   ...interfaceOf(path),
   *run(call) {
     if (yield* rejectWrongArgCount(call, 1)) return 0

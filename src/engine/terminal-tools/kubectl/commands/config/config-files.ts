@@ -14,22 +14,22 @@ import {
 } from '../../kubeconfig'
 import { yamlText } from '../../printers/yaml'
 
-export type Section = 'clusters' | 'contexts' | 'users'
+export type KubeconfigSection = 'clusters' | 'contexts' | 'users'
 
 /** For each kubeconfig section, the key next to `name` that holds an entry's fields. */
 export const entryKey = { clusters: 'cluster', contexts: 'context', users: 'user' } as const
 
-export type Fields = { readonly [name: string]: unknown }
+export type ConfigFields = { readonly [name: string]: unknown }
 
 /** The fields of a kubeconfig entry that are always written, even when empty. */
-const requiredFields: { readonly [section in Section]: Fields } = {
+const requiredFields: { readonly [section in KubeconfigSection]: ConfigFields } = {
   clusters: { server: '' },
   contexts: { cluster: '', user: '' },
   users: {},
 }
 
 /** The fields of each section's entries, in the order of the Go structs, which JSON keeps. */
-export const entryFields: { readonly [section in Section]: readonly string[] } = {
+export const entryFields: { readonly [section in KubeconfigSection]: readonly string[] } = {
   clusters: [
     'server',
     'tls-server-name',
@@ -58,23 +58,23 @@ export const entryFields: { readonly [section in Section]: readonly string[] } =
   ],
 }
 
-type Entries = ReadonlyMap<string, Fields>
+type Entries = ReadonlyMap<string, ConfigFields>
 
 interface ConfigFile {
   readonly path: string
-  readonly sections: { readonly [section in Section]: Map<string, Fields> }
+  readonly sections: { readonly [section in KubeconfigSection]: Map<string, ConfigFields> }
   /** The file's `current-context`, or `''` if it is not set. */
   current: string
   isChanged: boolean
 }
 
-function entriesIn(file: Kubeconfig, section: Section, directory: string): Map<string, Fields> {
+function entriesIn(file: Kubeconfig, section: KubeconfigSection, directory: string): Map<string, ConfigFields> {
   const entries = (file[section] ?? []) as unknown as readonly ({
     readonly name: string
-  } & Fields)[]
+  } & ConfigFields)[]
   return new Map(
     entries.map((entry) => {
-      const fields = (entry[entryKey[section]] ?? {}) as Fields
+      const fields = (entry[entryKey[section]] ?? {}) as ConfigFields
       return [entry.name, withPaths(fields, (path) => absolutePath(directory, path))]
     }),
   )
@@ -133,15 +133,15 @@ export class ConfigFiles {
    * Returns a section's entries from all kubeconfig files, sorted by name. If several files define
    * a name, the first file wins.
    */
-  entries(section: Section): Entries {
-    const all = new Map<string, Fields>()
+  entries(section: KubeconfigSection): Entries {
+    const all = new Map<string, ConfigFields>()
     for (const { sections } of this.#files) {
       for (const [name, fields] of sections[section]) if (!all.has(name)) all.set(name, fields)
     }
     return new Map([...all].sort(([a], [b]) => (a < b ? -1 : 1)))
   }
 
-  set(section: Section, name: string, fields: Fields): void {
+  set(section: KubeconfigSection, name: string, fields: ConfigFields): void {
     const file =
       this.#files.find(({ sections }) => sections[section].has(name)) ?? this.#defaultFile
     const nonEmpty = Object.entries(fields).filter(
@@ -151,7 +151,7 @@ export class ConfigFiles {
     file.isChanged = true
   }
 
-  delete(section: Section, name: string): void {
+  delete(section: KubeconfigSection, name: string): void {
     for (const file of this.#files) {
       if (file.sections[section].delete(name)) file.isChanged = true
     }
@@ -180,9 +180,9 @@ export class ConfigFiles {
 }
 
 export function configOf(
-  sections: { readonly [section in Section]: Entries },
+  sections: { readonly [section in KubeconfigSection]: Entries },
   current: string,
-): Fields {
+): ConfigFields {
   return {
     kind: 'Config',
     apiVersion: 'v1',
@@ -193,12 +193,12 @@ export function configOf(
   }
 }
 
-function listOf(section: Section, entries: Entries): readonly Fields[] | null {
+function listOf(section: KubeconfigSection, entries: Entries): readonly ConfigFields[] | null {
   if (entries.size === 0) return null
   const names = [...entries.keys()].sort()
   const fieldOrder = [...entryFields[section], 'extensions']
   return names.map((name) => {
-    const fields: Fields = { ...requiredFields[section], ...entries.get(name) }
+    const fields: ConfigFields = { ...requiredFields[section], ...entries.get(name) }
     const keys = Object.keys(fields).sort((a, b) => fieldOrder.indexOf(a) - fieldOrder.indexOf(b))
     return { name, [entryKey[section]]: Object.fromEntries(keys.map((key) => [key, fields[key]])) }
   })

@@ -7,7 +7,7 @@ import { throwAll } from '../../failure'
 import { helpOf } from '../../help'
 import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
-import { ConfigFiles, type Fields } from './config-files'
+import { ConfigFiles, type ConfigFields } from './config-files'
 
 /**
  * Returns false if a `config` subcommand has exactly `count` arguments. Otherwise prints its help
@@ -51,7 +51,7 @@ export const getContexts: Command = {
     else {
       const heading = ['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']
       const rows = found.map((name) => {
-        const { cluster = '', user = '', namespace = '' } = all.get(name) as Fields
+        const { cluster = '', user = '', namespace = '' } = all.get(name) as ConfigFields
         return [name === files.current ? '*' : '', name, cluster, user, namespace].map(String)
       })
       const lines = flags.is('no-headers') ? rows : [heading, ...rows]

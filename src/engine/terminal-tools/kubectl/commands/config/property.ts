@@ -5,11 +5,11 @@ import { bytesOf } from '../../../../std/bytes'
 import { CliFailure } from '../../../cobra/failure'
 import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
-import { ConfigFiles, entryFields, type Section } from './config-files'
+import { ConfigFiles, entryFields, type KubeconfigSection } from './config-files'
 import { rejectWrongArgCount } from './contexts'
 
 interface Property {
-  readonly section: Section
+  readonly section: KubeconfigSection
   readonly name: string
   /**
    * The field within the kubeconfig entry. Undefined if the property path refers to the whole
@@ -33,11 +33,11 @@ function parseProperty(files: ConfigFiles, path: string): Property {
     throw new CliFailure(`unable to parse ${path} after [] at api.Config`)
   }
   const rest = more.join('.')
-  const entryNames = [...files.entries(section as Section).keys()]
+  const entryNames = [...files.entries(section as KubeconfigSection).keys()]
   const found = entryNames.filter((name) => rest === name || rest.startsWith(`${name}.`))
   const name = found.toSorted((a, b) => b.length - a.length)[0] ?? (more[0] as string)
   const field = rest.slice(name.length + 1)
-  const property = { section: section as Section, name }
+  const property = { section: section as KubeconfigSection, name }
   if (field === '') return property
   if (!entryFields[property.section].includes(field) || structuredFields.includes(field)) {
     throw new CliFailure(`unable to parse ${path} after [] at api.${goTypeNames[property.section]}`)
@@ -80,7 +80,7 @@ export const unsetProperty: Command = {
     const files = new ConfigFiles(call)
     if (path === 'current-context') files.current = ''
     else if (Object.hasOwn(goTypeNames, path)) {
-      for (const name of files.entries(path as Section).keys()) files.delete(path as Section, name)
+      for (const name of files.entries(path as KubeconfigSection).keys()) files.delete(path as KubeconfigSection, name)
     } else {
       const { section, name, field } = parseProperty(files, path)
       const existing = files.entries(section).get(name)

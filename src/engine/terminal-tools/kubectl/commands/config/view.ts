@@ -5,7 +5,7 @@ import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { printObjects } from '../../printers/print-objects'
 import { fileFlags, readBase64 } from './clusters-and-users'
-import { ConfigFiles, configOf, type Fields } from './config-files'
+import { ConfigFiles, configOf, type ConfigFields } from './config-files'
 
 const omitted = 'DATA+OMITTED'
 
@@ -13,7 +13,7 @@ const omitted = 'DATA+OMITTED'
  * Placeholders that `config view` prints instead of certificates and credentials, unless `--raw` is
  * set.
  */
-const redactions: Fields = {
+const redactions: ConfigFields = {
   'certificate-authority-data': omitted,
   'client-certificate-data': omitted,
   'client-key-data': omitted,
@@ -21,7 +21,7 @@ const redactions: Fields = {
   password: 'REDACTED',
 }
 
-type Entries = ReadonlyMap<string, Fields>
+type Entries = ReadonlyMap<string, ConfigFields>
 
 export const view: Command = {
   ...interfaceOf('config view'),
@@ -67,7 +67,7 @@ const selectEntry = (entries: Entries, entryName: unknown): Entries =>
 
 /** Replaces the paths of certificates and keys with the files' contents: `FlattenConfig`. */
 function embed(call: Call, entries: Entries): Entries {
-  const embedFields = (fields: Fields) =>
+  const embedFields = (fields: ConfigFields) =>
     Object.fromEntries(
       Object.entries(fields).map(([key, value]) =>
         fileFlags.includes(key) && value
@@ -79,7 +79,7 @@ function embed(call: Call, entries: Entries): Entries {
 }
 
 function redact(entries: Entries): Entries {
-  const redactFields = (fields: Fields) =>
+  const redactFields = (fields: ConfigFields) =>
     Object.fromEntries(
       Object.entries(fields).map(([key, value]) => [key, redactions[key] ?? value]),
     )

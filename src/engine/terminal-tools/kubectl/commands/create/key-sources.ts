@@ -13,7 +13,7 @@ import type { Call } from '../../call'
  * One data entry of a ConfigMap or Secret, from `--from-literal`, `--from-file` or
  * `--from-env-file`.
  */
-export interface KeyValue {
+export interface DataEntry {
   readonly key: string
   readonly value: Bytes
 }
@@ -25,7 +25,7 @@ export interface KeyValue {
 export function* readKeys(
   call: Call,
   isValidKey: (key: string) => boolean,
-): Task<readonly KeyValue[]> {
+): Task<readonly DataEntry[]> {
   const { flags } = call
   const literals = flags.list('from-literal')
   const envFiles = flags.list('from-env-file')
@@ -33,13 +33,13 @@ export function* readKeys(
   if (envFiles.length > 0 && (literals.length > 0 || files.length > 0)) {
     throw new CliFailure('from-env-file cannot be combined with from-file or from-literal')
   }
-  const entries: (readonly KeyValue[])[] = [literals.map(parseLiteralSource)]
+  const entries: (readonly DataEntry[])[] = [literals.map(parseLiteralSource)]
   for (const source of files) entries.push(yield* readFileSource(call, source, isValidKey))
   for (const path of envFiles) entries.push(yield* readEnvFile(call, path))
   return entries.flat()
 }
 
-function parseLiteralSource(source: string): KeyValue {
+function parseLiteralSource(source: string): DataEntry {
   const index = source.indexOf('=')
   if (index < 1) throw new CliFailure(`invalid literal source ${source}, expected key=value`)
   return { key: source.slice(0, index), value: bytesOf(source.slice(index + 1)) }
@@ -49,7 +49,7 @@ function* readFileSource(
   { env: { files } }: Call,
   source: string,
   isValidKey: (key: string) => boolean,
-): Task<readonly KeyValue[]> {
+): Task<readonly DataEntry[]> {
   const { key, path } = parseFileSource(source)
   const found = files.stat(path)
   if (!found.ok) throw new CliFailure(`error reading ${path}: no such file or directory`)
@@ -60,7 +60,7 @@ function* readFileSource(
   }
   if (key !== undefined) throw new CliFailure('cannot give a key name for a directory path')
   const names = files.list(path)
-  const entries: KeyValue[] = []
+  const entries: DataEntry[] = []
   for (const name of names.ok ? names.value : []) {
     const childPath = `${path.replace(/\/$/, '')}/${name}`
     const node = files.stat(childPath, false)
@@ -95,7 +95,7 @@ export const envVarNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 function* readEnvFile(
   { env: { files, variables } }: Call,
   path: string,
-): Task<readonly KeyValue[]> {
+): Task<readonly DataEntry[]> {
   const found = files.stat(path)
   if (!found.ok) throw new CliFailure(`error reading ${path}: no such file or directory`)
   if (found.value.type === 'folder') throw new CliFailure('env config file cannot be a directory')

@@ -12,7 +12,7 @@ import { CliFailure } from '../../../cobra/failure'
 import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { nameSuffixHash } from '../../writing/name-hash'
-import { type KeyValue, readKeys } from './key-sources'
+import { type DataEntry, readKeys } from './key-sources'
 import { createSubcommand, metadataOf } from './subcommand'
 
 const sharedSpec = { resource: 'secrets', errorPrefix: 'failed to create secret ' }
@@ -84,7 +84,7 @@ function* readPem({ env }: Call, path: string): Task<Bytes> {
   throw new CliFailure(`Cannot read file ${path}, open ${path}: no such file or directory`)
 }
 
-function secretOf(call: Call, name: string, type: string, keys: readonly KeyValue[]): KubeObject {
+function secretOf(call: Call, name: string, type: string, keys: readonly DataEntry[]): KubeObject {
   const data: { [key: string]: string } = {}
   for (const { key, value } of keys) {
     const errors = isConfigMapKey(key)

@@ -1,7 +1,7 @@
 // `kubectl explain`. Mirrors `ExplainOptions.Run` in k8s.io/kubectl.
 
 import {
-  type ApiResource,
+  type ResourceVersionInfo,
   findKind,
   findResource,
   fullName,
@@ -14,7 +14,7 @@ import { UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { formatOpenApiV2Text } from './openapi-v2-text'
 import { formatPlainText } from './plain-text'
-import { fetchSchemas, type Schema, type Schemas } from './schema'
+import { fetchSchemas, type ExplainSchema, type Schemas } from './schema'
 
 const outputFormats = ['plaintext', 'plaintext-openapiv2']
 
@@ -50,7 +50,7 @@ export const explain: Command = {
 }
 
 interface ExplainTarget {
-  readonly resource: ApiResource
+  readonly resource: ResourceVersionInfo
   readonly path: readonly string[]
 }
 
@@ -90,11 +90,11 @@ function fieldAt(
     path,
     reportedSegment,
   }: {
-    readonly kind: Schema
+    readonly kind: ExplainSchema
     readonly path: readonly string[]
     readonly reportedSegment: 'last' | 'missing'
   },
-): Schema {
+): ExplainSchema {
   let schema = kind
   for (const name of path) {
     const field = schemas.elementOf(schema).properties?.[name]

@@ -1,9 +1,9 @@
 // The OpenAPI v2 renderer of `kubectl explain`. Mirrors `PrintModelDescription` in
 // k8s.io/kubectl/pkg/explain.
 
-import { type ApiResource, groupVersionOf } from '../../../../client/discovery'
+import { type ResourceVersionInfo, groupVersionOf } from '../../../../client/discovery'
 import { compareText } from '../../../../std/go-text'
-import type { Schema, Schemas } from './schema'
+import type { ExplainSchema, Schemas } from './schema'
 import { reflowText } from './wrap'
 
 const textWidth = 75
@@ -12,8 +12,8 @@ const margin = '     '
 /** Formats the documentation of a kind or field for `explain -o plaintext-openapiv2`. */
 export function formatOpenApiV2Text(
   schemas: Schemas,
-  resource: ApiResource,
-  schema: Schema,
+  resource: ResourceVersionInfo,
+  schema: ExplainSchema,
   field: string | undefined,
   isRecursive: boolean,
 ): string {
@@ -40,7 +40,7 @@ const wrapDescription = (text: string) =>
  * Returns a type name as the OpenAPI v2 renderer prints it: every struct is `Object`, and an object
  * without declared properties is `map[string]`.
  */
-function openApiV2TypeName(schemas: Schemas, schema: Schema): string {
+function openApiV2TypeName(schemas: Schemas, schema: ExplainSchema): string {
   const { type, properties, items, additionalProperties: values } = schemas.resolve(schema)
   if (items) return `[]${openApiV2TypeName(schemas, items)}`
   if (typeof values === 'object') return `map[string]${openApiV2TypeName(schemas, values)}`
@@ -50,13 +50,13 @@ function openApiV2TypeName(schemas: Schemas, schema: Schema): string {
 
 function fieldLines(
   schemas: Schemas,
-  { properties = {}, required = [] }: Schema,
-  ancestors: readonly Schema[] | undefined,
+  { properties = {}, required = [] }: ExplainSchema,
+  ancestors: readonly ExplainSchema[] | undefined,
   indent: string,
 ): string[] {
   const names = Object.keys(properties).sort(compareText)
   return names.flatMap((name) => {
-    const field = properties[name] as Schema
+    const field = properties[name] as ExplainSchema
     const requiredMark = !ancestors && required.includes(name) ? ' -required-' : ''
     const line = `${indent}${name}\t<${openApiV2TypeName(schemas, field)}>${requiredMark}\n`
     if (!ancestors) {

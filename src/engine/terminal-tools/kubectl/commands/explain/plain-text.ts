@@ -1,7 +1,7 @@
 // The default renderer of `kubectl explain`. Mirrors `plaintext.tmpl` in
 // k8s.io/kubectl/pkg/explain/v2.
 import { compareText } from '../../../../std/go-text'
-import type { Schema, Schemas } from './schema'
+import type { ExplainSchema, Schemas } from './schema'
 import { indentText, wrapText } from './wrap'
 
 const textWidth = 76
@@ -11,7 +11,7 @@ const maxEnumValuesShown = 4
 /** Formats the description and fields of a kind or, if `field` is set, of that field. */
 export function formatPlainText(
   schemas: Schemas,
-  schema: Schema,
+  schema: ExplainSchema,
   field: string | undefined,
   isRecursive: boolean,
 ): string {
@@ -24,7 +24,7 @@ export function formatPlainText(
   return `${heading}DESCRIPTION:\n${indentText(text, margin)}\n${fields && `FIELDS:\n${fields}`}\n`
 }
 
-function fieldHeading(schemas: Schemas, schema: Schema, field: string): string {
+function fieldHeading(schemas: Schemas, schema: ExplainSchema, field: string): string {
   const values = schemas.resolve(schema).enum ?? []
   const lines = values.map((value) => `${margin}${enumText(value)}\n`).join('')
   return `FIELD: ${field} <${schemas.typeOf(schema)}>\n${lines ? `ENUM:\n${lines}` : '\n'}\n`
@@ -32,7 +32,7 @@ function fieldHeading(schemas: Schemas, schema: Schema, field: string): string {
 
 const enumText = (value: string | null) => (value === '' || value === null ? '""' : value)
 
-function fieldsText(schemas: Schemas, schema: Schema, isRecursive: boolean): string {
+function fieldsText(schemas: Schemas, schema: ExplainSchema, isRecursive: boolean): string {
   return fieldLines(schemas, schema, isRecursive ? [schema] : undefined, '  ').join('')
 }
 
@@ -42,13 +42,13 @@ function fieldsText(schemas: Schemas, schema: Schema, isRecursive: boolean): str
  */
 function fieldLines(
   schemas: Schemas,
-  { properties = {}, required = [] }: Schema,
-  ancestors: readonly Schema[] | undefined,
+  { properties = {}, required = [] }: ExplainSchema,
+  ancestors: readonly ExplainSchema[] | undefined,
   indent: string,
 ): string[] {
   const names = Object.keys(properties).sort(compareText)
   return names.flatMap((name) => {
-    const field = properties[name] as Schema
+    const field = properties[name] as ExplainSchema
     const requiredMark = required.includes(name) ? ' -required-' : ''
     const line = `${indent}${name}\t<${schemas.typeOf(field)}>${requiredMark}\n${enumLine(schemas, field, indent)}`
     if (!ancestors) return [line, `${descriptionText(field)}\n\n`]
@@ -58,7 +58,7 @@ function fieldLines(
   })
 }
 
-function enumLine(schemas: Schemas, field: Schema, indent: string): string {
+function enumLine(schemas: Schemas, field: ExplainSchema, indent: string): string {
   const values = schemas.resolve(field).enum ?? []
   if (values.length === 0) return ''
   const shown = values.slice(0, maxEnumValuesShown).map(enumText)
@@ -66,6 +66,6 @@ function enumLine(schemas: Schemas, field: Schema, indent: string): string {
   return `${indent}enum: ${shown.join(', ')}\n`
 }
 
-function descriptionText({ description }: Schema): string {
+function descriptionText({ description }: ExplainSchema): string {
   return indentText(description ? wrapText(description, textWidth) : '<no description>', margin)
 }

@@ -1,22 +1,22 @@
 // Fetches and navigates the OpenAPI v3 schemas for `kubectl explain`, as
 // k8s.io/kubectl/pkg/explain/v2 does.
 
-import { type ApiResource, groupVersionOf } from '../../../../client/discovery'
+import { type ResourceVersionInfo, groupVersionOf } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
 
 /** The parts of an OpenAPI v3 schema that `kubectl explain` reads. */
-export interface Schema {
+export interface ExplainSchema {
   readonly $ref?: string
-  readonly allOf?: readonly Schema[]
+  readonly allOf?: readonly ExplainSchema[]
   readonly type?: string
   readonly description?: string
   readonly enum?: readonly (string | null)[]
   readonly required?: readonly string[]
-  readonly properties?: { readonly [name: string]: Schema }
-  readonly items?: Schema
-  readonly additionalProperties?: Schema | boolean
+  readonly properties?: { readonly [name: string]: ExplainSchema }
+  readonly items?: ExplainSchema
+  readonly additionalProperties?: ExplainSchema | boolean
   readonly 'x-kubernetes-group-version-kind'?: readonly {
     readonly group: string
     readonly version: string
@@ -29,18 +29,18 @@ interface OpenApiIndex {
 }
 
 interface OpenApiDocument {
-  readonly components?: { readonly schemas?: { readonly [name: string]: Schema } }
+  readonly components?: { readonly schemas?: { readonly [name: string]: ExplainSchema } }
 }
 
 /** All OpenAPI schemas of one API group and version. */
 export class Schemas {
-  readonly #all: { readonly [name: string]: Schema }
+  readonly #all: { readonly [name: string]: ExplainSchema }
 
-  constructor(all: { readonly [name: string]: Schema }) {
+  constructor(all: { readonly [name: string]: ExplainSchema }) {
     this.#all = all
   }
 
-  ofKind({ group, version, kind }: ApiResource): Schema {
+  ofKind({ group, version, kind }: ResourceVersionInfo): ExplainSchema {
     const found = Object.values(this.#all).find((schema) =>
       schema['x-kubernetes-group-version-kind']?.some(
         (item) => item.group === group && item.version === version && item.kind === kind,
@@ -54,7 +54,7 @@ export class Schemas {
    * Resolves a `$ref`, including one that is wrapped in a single-element `allOf`. A schema with
    * neither is returned unchanged.
    */
-  resolve(schema: Schema): Schema {
+  resolve(schema: ExplainSchema): ExplainSchema {
     const inner = schema.$ref ? schema : schema.allOf?.[0]
     if (!inner) return schema
     const name = refName(inner)
@@ -65,7 +65,7 @@ export class Schemas {
    * Returns the type name that `explain` prints for a schema, such as `PodSpec`, `[]string` or
    * `map[string]string`.
    */
-  typeOf(schema: Schema): string {
+  typeOf(schema: ExplainSchema): string {
     const target = schema.$ref ? schema : (schema.allOf?.[0] ?? schema)
     const name = refName(target)
     if (name !== undefined) {
@@ -83,7 +83,7 @@ export class Schemas {
    * Follows references, array items and map values down to the schema that declares a value's
    * fields.
    */
-  elementOf(schema: Schema): Schema {
+  elementOf(schema: ExplainSchema): ExplainSchema {
     const found = this.resolve(schema)
     if (found.items) return this.elementOf(found.items)
     const { additionalProperties: values } = found
@@ -94,7 +94,7 @@ export class Schemas {
    * Returns the descriptions of a field, of its type and of its element type, outermost first. A
    * missing description is `''`.
    */
-  descriptionsOf(schema: Schema): readonly string[] {
+  descriptionsOf(schema: ExplainSchema): readonly string[] {
     const { description = '', $ref, allOf = [], items, additionalProperties: values } = schema
     const inner = $ref ? this.resolve(schema) : (allOf[0] ?? items ?? values)
     const ownDescriptions = $ref && allOf.length === 0 ? [] : [description]
@@ -104,9 +104,9 @@ export class Schemas {
   }
 }
 
-const refName = ({ $ref }: Schema) => $ref?.slice($ref.lastIndexOf('/') + 1)
+const refName = ({ $ref }: ExplainSchema) => $ref?.slice($ref.lastIndexOf('/') + 1)
 
-export function* fetchSchemas(call: Call, resource: ApiResource): Task<Schemas> {
+export function* fetchSchemas(call: Call, resource: ResourceVersionInfo): Task<Schemas> {
   const { client } = call
   const { paths } = yield* client.request<OpenApiIndex>({ method: 'GET', path: '/openapi/v3' })
   const name = `${resource.group ? 'apis' : 'api'}/${groupVersionOf(resource)}`

@@ -11,7 +11,7 @@ import { AggregateFailure } from '../../failure'
 import { reportMiss, reportPrinted } from '../../listing'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'
-import { type TableOptions, TablePrinter } from '../../printers/table'
+import { type TablePrintOptions, TablePrinter } from '../../printers/table'
 import { fetchPages, tableAcceptHeader } from './fetch'
 import { toTable } from './plain-table'
 import { type GetTarget, resolveGetTargets } from './targets'
@@ -73,7 +73,7 @@ export function tableOptions(
   { flags }: Call,
   withNamespace: boolean,
   kind: string | undefined,
-): TableOptions & { readonly kind?: string } {
+): TablePrintOptions & { readonly kind?: string } {
   return {
     isWide: flags.text('output') === 'wide',
     hasNoHeaders: flags.is('no-headers'),
@@ -84,7 +84,7 @@ export function tableOptions(
   }
 }
 
-function tableText(call: Call, tables: readonly Table[], options: TableOptions): string {
+function tableText(call: Call, tables: readonly Table[], options: TablePrintOptions): string {
   const field = call.flags.text('sort-by')
   const printer = new TablePrinter(options)
   return new TabWriter().text(

@@ -1,7 +1,7 @@
 // Resolves the arguments of `kubectl get` into the objects and lists to request. Upstream uses
 // `resource.Builder` from k8s.io/cli-runtime.
 import { type ResourceRef, resourcePath } from '../../../../api/object'
-import type { ApiResource } from '../../../../client/discovery'
+import type { ResourceVersionInfo } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
@@ -9,7 +9,7 @@ import { manifestTargets, noResourcesMessage, parseResourceArgs } from '../../se
 
 /** One object, or one list of objects, that `kubectl get` requests. */
 export interface GetTarget {
-  readonly resource: ApiResource
+  readonly resource: ResourceVersionInfo
   /**
    * The namespace to read from. Undefined for a cluster-scoped resource and with
    * `--all-namespaces`.

@@ -7,7 +7,7 @@ import { tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { objectLocation } from '../../writing/writing'
-import { listRevisions, type Revision } from './revisions'
+import { listRevisions, type RolloutRevision } from './revisions'
 import { groupKind, rolloutTargets } from './targets'
 import { podTemplateText } from './template-text'
 
@@ -44,7 +44,7 @@ export const history: Command = {
   },
 }
 
-function tableOf(revisions: readonly Revision[]): string {
+function tableOf(revisions: readonly RolloutRevision[]): string {
   if (revisions.length === 0) return 'No rollout history found.'
   const rows = revisions.map(({ number, cause }) => [String(number), cause || '<none>'] as const)
   const lines = [['REVISION', 'CHANGE-CAUSE'] as const, ...rows]

@@ -21,7 +21,7 @@ export const revisionAnnotation = 'deployment.kubernetes.io/revision'
 const changeCauseAnnotation = 'kubernetes.io/change-cause'
 
 /** One revision in the rollout history of a Deployment, DaemonSet or StatefulSet. */
-export interface Revision {
+export interface RolloutRevision {
   readonly number: number
   readonly cause: string
   readonly template: PodTemplateSpec
@@ -38,7 +38,7 @@ export interface Revision {
 }
 
 /** Lists the revisions of a workload, oldest first. */
-export function* listRevisions(call: Call, workload: KubeObject): Task<readonly Revision[]> {
+export function* listRevisions(call: Call, workload: KubeObject): Task<readonly RolloutRevision[]> {
   const { spec, metadata } = workload as Deployment
   const labelSelector = formatRequirements(selectorRequirements(spec?.selector) ?? [])
   const isOwned = (object: KubeObject) => controllerOf(object)?.uid === metadata.uid
@@ -54,7 +54,7 @@ export function* listRevisions(call: Call, workload: KubeObject): Task<readonly 
 }
 
 /** A revision together with the ReplicaSet or ControllerRevision that stores it (`owner`). */
-type StoredRevision = Revision & { readonly owner: KubeObject }
+type StoredRevision = RolloutRevision & { readonly owner: KubeObject }
 
 function fromReplicaSet(set: KubeObject): readonly StoredRevision[] {
   const { annotations = {} } = set.metadata

@@ -14,7 +14,7 @@ import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
 import { parseDryRunFlag } from '../../writing/dry-run'
 import { ObjectWriter, objectLocation, type Patch } from '../../writing/writing'
-import { listRevisions, type Revision, revisionAnnotation } from './revisions'
+import { listRevisions, type RolloutRevision, revisionAnnotation } from './revisions'
 import { groupKind, rolloutTargets } from './targets'
 import { podTemplateText } from './template-text'
 
@@ -94,7 +94,7 @@ function* rollBack(
 }
 
 /** Finds the revision to roll back to. A `toRevision` of 0 selects the one before the latest. */
-function revisionFor(object: KubeObject, all: readonly Revision[], toRevision: number): Revision {
+function revisionFor(object: KubeObject, all: readonly RolloutRevision[], toRevision: number): RolloutRevision {
   const found = toRevision === 0 ? all.at(-2) : all.find(({ number }) => number === toRevision)
   if (found) return found
   if (toRevision !== 0)

@@ -22,7 +22,7 @@ import { markControlPlane } from '../node-setup'
 import { createOrUpdate, ensureObjects, type PhaseData } from '../objects'
 import { createToken, publicKeyPin } from '../tokens'
 import type { InitData } from './init-configuration'
-import type { Phases } from './machine-phases'
+import type { KubeadmPhases } from './machine-phases'
 
 /** `EnsureAdminClusterRoleBinding`: uses super-admin.conf if admin.conf has no permissions yet. */
 function* connectAsAdmin({ call, configuration }: InitData): Task<PhaseData> {
@@ -109,7 +109,7 @@ ${command}
 `)
 }
 
-export const clusterPhases: Phases = {
+export const clusterPhases: KubeadmPhases = {
   *'upload-config/kubeadm'(data) {
     yield* data.call.process.print(
       '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',

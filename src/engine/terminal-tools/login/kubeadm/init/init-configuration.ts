@@ -9,7 +9,7 @@ import {
   type ClusterConfiguration,
   listIn,
   parseClusterConfiguration,
-  type Section,
+  type ConfigSection,
   settingsOf,
 } from '../cluster-configuration'
 import {
@@ -55,7 +55,7 @@ const flagFields = {
 function proxyConfigMap(
   call: KubeadmCall,
   configuration: ClusterConfiguration,
-  patch?: Section,
+  patch?: ConfigSection,
 ): ConfigMap {
   const objects = call.host.objects('addon/kube-proxy', settingsOf(call, configuration))
   const map = objects.find(([{ kind }]) => kind === 'ConfigMap')?.[1] as ConfigMap

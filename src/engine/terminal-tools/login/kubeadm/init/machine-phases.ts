@@ -48,7 +48,7 @@ import type { InitData } from './init-configuration'
 
 type Phase = (data: InitData) => Task<void>
 /** Phases by name, in the order in which they run. */
-export type Phases = { readonly [name: string]: Phase }
+export type KubeadmPhases = { readonly [name: string]: Phase }
 
 function* preflight({ call, configuration }: InitData): Task<void> {
   const { hasExternalEtcd, kubernetesVersion } = configuration
@@ -118,7 +118,7 @@ function subphases(
   parent: string,
   names: string,
   run: (data: InitData, name: string) => Task<void>,
-): Phases {
+): KubeadmPhases {
   const entry = (name: string): [string, Phase] => [`${parent}/${name}`, (data) => run(data, name)]
   return Object.fromEntries(names.split(/\s+/).map(entry))
 }
@@ -128,7 +128,7 @@ const certificates = `ca apiserver apiserver-kubelet-client front-proxy-ca front
 const kubeconfigs = 'admin super-admin kubelet controller-manager scheduler'
 const components = 'apiserver controller-manager scheduler cloud-controller-manager'
 
-export const machinePhases: Phases = {
+export const machinePhases: KubeadmPhases = {
   preflight,
   certs: ({ call }) =>
     call.process.print(`[certs] Using certificateDir folder "${kubernetesDirectory}/pki"\n`),

@@ -8,7 +8,7 @@ import { readAll } from '../../streams'
 import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control'
 import { findCommandPath } from '../lookup'
 import { streamForPath } from '../redirect'
-import { Source } from '../source'
+import { ShellSource } from '../source'
 import { type Builtin, failWith } from './builtin'
 
 function* leaveLoop(...[shell, process]: Parameters<Builtin>) {
@@ -61,7 +61,7 @@ export const flow: { readonly [name: string]: Builtin } = {
     shell.nestedName = 'eval'
     try {
       const first = shell.dialect === 'bash' ? shell.line - 1 : 0
-      return yield* shell.runText(new Source(words.join(' '), first))
+      return yield* shell.runText(new ShellSource(words.join(' '), first))
     } finally {
       shell.nestedName = before
     }
@@ -127,7 +127,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   const pause = shell.process.busy(content.value.length >> 6)
   if (pause) yield* wait(pause)
   try {
-    return yield* shell.runText(new Source(losslessTextOf(content.value), 0, path))
+    return yield* shell.runText(new ShellSource(losslessTextOf(content.value), 0, path))
   } catch (thrown) {
     if (thrown instanceof FunctionReturn) return thrown.code
     throw thrown

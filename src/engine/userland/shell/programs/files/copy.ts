@@ -7,7 +7,7 @@ import { confirm } from './confirm'
 import { joinPath } from './paths'
 import { reportCannot } from './report-errors'
 
-export interface CopyOptions {
+export interface FileCopyOptions {
   readonly isRecursive?: boolean
   /** Whether symlinks are copied as symlinks (`cp -P`). Otherwise their targets are copied. */
   readonly preservesSymlinks?: boolean
@@ -31,7 +31,7 @@ export interface CopyOptions {
  */
 export class FileCopier {
   readonly #process: Process
-  readonly #options: CopyOptions
+  readonly #options: FileCopyOptions
   readonly #isGnu: boolean
   /**
    * The resolved path of the current top-level source, used to detect copying a directory into
@@ -39,7 +39,7 @@ export class FileCopier {
    */
   #sourceRoot = ''
 
-  constructor(process: Process, options: CopyOptions) {
+  constructor(process: Process, options: FileCopyOptions) {
     this.#process = process
     this.#options = options
     this.#isGnu = process.style === 'gnu'

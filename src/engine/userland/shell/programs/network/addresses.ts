@@ -26,9 +26,9 @@ export const isAddress = (text: string) =>
   /^\d+(\.\d+){3}$/.test(text) || parseIpv6(text) !== undefined
 
 /** An IP address family, as selected by `-4` or `-6`. */
-export type Family = 4 | 6
+export type AddressFamily = 4 | 6
 
-export const familyOf = (address: string): Family => (address.includes(':') ? 6 : 4)
+export const familyOf = (address: string): AddressFamily => (address.includes(':') ? 6 : 4)
 
 interface AddressResult {
   readonly address: string | undefined
@@ -51,7 +51,7 @@ export function* findAddress(
   process: Process,
   target: ParsedUrl | string,
   timeout: Micros = defaultTimeout,
-  family?: Family,
+  family?: AddressFamily,
 ): Task<AddressResult> {
   const { computer, files } = process
   const name = typeof target === 'string' ? target : target.host

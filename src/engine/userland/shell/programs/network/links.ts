@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../../sim/task'
 import { formatIpv6, parseIpv6 } from '../../../../std/ipv6'
-import { defaultDevice, type Network } from '../../../net/network'
+import { defaultDevice, type SocketNetwork } from '../../../net/network'
 import { hardwareOf as hardwareFacts } from '../../hardware'
 import { reportGap, reportIgnoredOperands, reportUnsimulated, unknownGap } from '../../options'
 import type { Process } from '../../process'
@@ -54,7 +54,7 @@ function subnetOf6(address: string): { readonly net: string; readonly gateway: s
 const lifetimeLine = '       valid_lft forever preferred_lft forever\n'
 
 /** Formats the `inet6` lines of `ip addr` for the device. Empty if the interface has no IPv6 address. */
-function formatInet6Lines({ address, address6 }: Network): string {
+function formatInet6Lines({ address, address6 }: SocketNetwork): string {
   if (address6 === undefined) return ''
   const lines = [`${address6}/64 scope global`, `${linkLocalOf(address)}/64 scope link`]
   return lines.map((line) => `    inet6 ${line} \n${lifetimeLine}`).join('')

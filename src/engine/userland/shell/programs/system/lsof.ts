@@ -5,7 +5,7 @@ import { Accounts } from '../../accounts'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
-import type { RunningProcess } from '../../running-process'
+import type { UnixProcess } from '../../running-process'
 
 const rules: OptionRules = {
   short: '',
@@ -22,7 +22,7 @@ export function* lsof(process: Process): Task<number> {
   const { computer, files } = process
   const pids = options.value('p')?.split(',').map(Number)
   const found = computer.processes.all.filter(({ pid }) => !pids || pids.includes(pid))
-  const linkTarget = (process: RunningProcess, name: string) => {
+  const linkTarget = (process: UnixProcess, name: string) => {
     const link = files.stat(`/proc/${process.pid}/${name}`, false)
     return link.ok && link.value.type === 'link' ? link.value.target : ''
   }
@@ -37,7 +37,7 @@ export function* lsof(process: Process): Task<number> {
     return 0
   }
   const accounts = new Accounts(files)
-  const formatRow = (process: RunningProcess, fd: string, type: string, name: string) =>
+  const formatRow = (process: UnixProcess, fd: string, type: string, name: string) =>
     [
       commandOf(process).slice(0, 9).padEnd(9),
       String(process.pid).padStart(5),

@@ -8,10 +8,10 @@ import { isEndless, spinForever } from '../../cpu/spin'
 import type { Options } from '../../getopt'
 import type { Process, Program } from '../../process'
 import type { Input } from '../../streams'
-import { type Flags, parseProgramFlags } from './flags'
+import { type ProgramFlags, parseProgramFlags } from './flags'
 import { LineReader, openInput } from './inputs'
 
-const flags: Flags = {
+const flags: ProgramFlags = {
   short: 'csw',
   gnu: {
     short: 'btz',

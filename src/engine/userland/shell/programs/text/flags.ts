@@ -3,7 +3,7 @@ import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
-export interface Flags extends OptionRules {
+export interface ProgramFlags extends OptionRules {
   /** The additional options that only the program's GNU variant accepts. */
   readonly gnu?: { readonly short?: string; readonly long?: { readonly [name: string]: string } }
 }
@@ -14,7 +14,7 @@ export interface Flags extends OptionRules {
  */
 export function parseProgramFlags(
   process: Process,
-  flags: Flags,
+  flags: ProgramFlags,
   args?: readonly string[],
 ): Task<Options | number> {
   const { gnu } = flags

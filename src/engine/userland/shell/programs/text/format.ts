@@ -1,7 +1,7 @@
 /**
  * A conversion specification of C's `printf`, such as `%-5.2f`. `kind` is the conversion letter.
  */
-export interface Directive {
+export interface PrintfDirective {
   readonly flags: string
   readonly width: number
   readonly precision: number | undefined
@@ -12,7 +12,7 @@ export interface Directive {
 const widthMax = 1 << 20
 
 /** Formats a number as C's `printf` does. */
-export function formatNumber(directive: Directive, value: number): string {
+export function formatNumber(directive: PrintfDirective, value: number): string {
   const { flags, precision, kind } = directive
   const isNegative = value < 0 || Object.is(value, -0)
   const sign = isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : ''
@@ -33,14 +33,14 @@ export function formatNumber(directive: Directive, value: number): string {
 }
 
 /** Pads a string with spaces to the field width of a `printf` conversion. */
-export function pad(text: string, { flags, width }: Directive): string {
+export function pad(text: string, { flags, width }: PrintfDirective): string {
   const fieldWidth = Math.min(width, widthMax)
   return flags.includes('-') ? text.padEnd(fieldWidth) : text.padStart(fieldWidth)
 }
 
 const precisionMax = 100
 
-function digitsOf({ flags, precision, kind }: Directive, value: number): string {
+function digitsOf({ flags, precision, kind }: PrintfDirective, value: number): string {
   const digitCount = Math.min(precision ?? 6, precisionMax)
   switch (kind) {
     case 'f':

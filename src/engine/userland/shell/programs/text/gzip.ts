@@ -6,10 +6,10 @@ import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
-import { type Flags, parseProgramFlags } from './flags'
+import { type ProgramFlags, parseProgramFlags } from './flags'
 import { openQuietly } from './inputs'
 
-const flags: Flags = {
+const flags: ProgramFlags = {
   short: 'cfkdtqv123456789n',
   long: { stdout: 'c', 'to-stdout': 'c', force: 'f', test: 't', best: '9', fast: '1' },
   gnu: {

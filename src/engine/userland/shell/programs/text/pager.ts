@@ -3,12 +3,12 @@ import type { Bytes } from '../../../../std/bytes'
 import { textOf } from '../../../../std/bytes'
 import { BadExpression, Expression } from '../../../../std/regex/expression'
 import type { Process } from '../../process'
-import { type Flags, parseProgramFlags } from './flags'
+import { type ProgramFlags, parseProgramFlags } from './flags'
 import { ConcatenatedInput, cannotOpen, LineReader } from './inputs'
 import { withMemoryTracker } from './memory'
 import { type Keyboard, keyboardOf } from './terminal-streams'
 
-const lessFlags: Flags = {
+const lessFlags: ProgramFlags = {
   short: 'EFIMmNSRXh~',
   gnu: { short: 'efgiJKnqQrsuwx:p:P:' },
   ignored: 'E I M m S h ~ e g i J s u w x p P',

@@ -1,5 +1,5 @@
 import type { Process, Terminal } from '../../process'
-import type { RunningProcess } from '../../running-process'
+import type { UnixProcess } from '../../running-process'
 import { destinationOf, type Input } from '../../streams'
 
 export interface Keyboard {
@@ -14,7 +14,7 @@ export interface Keyboard {
 export function keyboardOf(process: Process): Keyboard | undefined {
   const { computer, terminal } = process
   if (!terminal) return undefined
-  let first: RunningProcess | undefined = computer.processes.find(process.pid)
+  let first: UnixProcess | undefined = computer.processes.find(process.pid)
   for (let next = first; next?.terminal === terminal; next = computer.processes.find(next.parent)) {
     first = next
   }

@@ -3,7 +3,7 @@ import { testAttributes, testContext } from '../../../../../../testing/fixtures/
 import type { Namespace, Pod, PodSpec } from '../../../../generated/core-v1'
 import type { KubeObject } from '../../../../object'
 import { DEPLOYMENTS, NAMESPACES, PODS } from '../../../../resources'
-import type { Verdict } from '../../plugin'
+import type { AdmissionVerdict } from '../../plugin'
 import { podSecurity } from './pod-security'
 
 const labels = (mode: string, level: string, version?: string) => ({
@@ -28,7 +28,7 @@ function rejectionOf(object: Pod, policy: Labels) {
   const verdict = podSecurity().validate!(
     testAttributes(PODS, { object }),
     contextWith(policy),
-  ) as Verdict
+  ) as AdmissionVerdict
   return verdict.ok ? undefined : verdict.status.message!.split('is forbidden: ')[1]
 }
 

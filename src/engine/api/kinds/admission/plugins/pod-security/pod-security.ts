@@ -5,7 +5,7 @@ import { NAMESPACES, PODS } from '../../../../resources'
 import { containersOf } from '../../../../workloads/pod-containers'
 import { type AdmissionAttributes, isResource } from '../../attributes'
 import type { AdmissionContext } from '../../context'
-import { type AdmissionPlugin, allowed, forbid, type Verdict } from '../../plugin'
+import { type AdmissionPlugin, allowed, forbid, type AdmissionVerdict } from '../../plugin'
 import {
   formatLevel,
   formatViolations,
@@ -62,7 +62,7 @@ function validatePod(
   { defaults, exemptions }: SecurityConfiguration,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
-): Verdict | undefined {
+): AdmissionVerdict | undefined {
   const { namespace, user, object, oldObject } = attributes
   if (exemptions.namespaces?.includes(namespace)) return exempt('namespace', context)
   if (exemptions.usernames?.includes(user.user)) return exempt('user', context)
@@ -87,7 +87,7 @@ function validatePod(
   return allowed
 }
 
-function exempt(reason: string, { trace }: AdmissionContext): Verdict {
+function exempt(reason: string, { trace }: AdmissionContext): AdmissionVerdict {
   trace?.annotate(`${labelPrefix}exempt`, reason)
   return allowed
 }

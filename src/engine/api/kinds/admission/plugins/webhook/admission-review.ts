@@ -8,7 +8,7 @@ import { decodeValue } from '../../../../schema/decode-value'
 import { typeOf } from '../../../../schema/schema'
 import { admissionRequestOf } from '../../attributes'
 import { serializedForm } from '../../patched-object'
-import type { Invocation } from './invocation'
+import type { WebhookInvocation } from './invocation'
 
 const group = 'admission.k8s.io'
 
@@ -30,7 +30,7 @@ export interface AdmissionResponse {
 }
 
 /** Builds the review in the first version that both the webhook and the API server support. */
-export function buildReview(invocation: Invocation, uid: string): AdmissionReview {
+export function buildReview(invocation: WebhookInvocation, uid: string): AdmissionReview {
   const { webhook, requested, versioned } = invocation
   const { object, oldObject } = versioned
   const { dryRun, options, ...described } = admissionRequestOf(requested, versioned)

@@ -6,9 +6,9 @@ import { parseJson } from '../../../../../std/json'
 import { internalErrorStatus } from '../../../../machinery/status'
 import type { KubeObject } from '../../../../object'
 import { applyJsonPatch } from '../../../../patch/json-patch'
-import { type AdmissionContext, type Rejection, reject, type Waiting } from '../../context'
+import { type AdmissionContext, type AdmissionRejection, reject, type Waiting } from '../../context'
 import { decodePatched } from '../../patched-object'
-import { allowed, type Verdict } from '../../plugin'
+import { allowed, type AdmissionVerdict } from '../../plugin'
 import {
   type AdmissionResponse,
   buildReview,
@@ -16,7 +16,7 @@ import {
   denialStatus,
   verifyResponse,
 } from './admission-review'
-import type { Invocation } from './invocation'
+import type { WebhookInvocation } from './invocation'
 
 type Phase = 'mutating' | 'validating'
 
@@ -27,10 +27,10 @@ interface CallFailure {
 
 /** Returns the webhook's verdict. A patched object is in the version that the webhook received. */
 export function* callWebhook(
-  invocation: Invocation,
+  invocation: WebhookInvocation,
   phase: Phase,
   context: AdmissionContext,
-): Waiting<Verdict> {
+): Waiting<AdmissionVerdict> {
   const { name, failurePolicy } = invocation.webhook
   const entry = { phase, type: 'webhook', name } as const
   const { result, warnings } = yield* sendReview(invocation, phase, context)
@@ -55,10 +55,10 @@ export function* callWebhook(
 }
 
 function* sendReview(
-  invocation: Invocation,
+  invocation: WebhookInvocation,
   phase: Phase,
   context: AdmissionContext,
-): Waiting<{ readonly result: Verdict | CallFailure; readonly warnings: readonly string[] }> {
+): Waiting<{ readonly result: AdmissionVerdict | CallFailure; readonly warnings: readonly string[] }> {
   const { name, clientConfig, timeoutSeconds = 10 } = invocation.webhook
   const fail = (failure: string) => ({ result: { failure }, warnings: [] })
   const review = buildReview(invocation, context.newUid())
@@ -82,10 +82,10 @@ function* sendReview(
 }
 
 function applyPatch(
-  { webhook, versioned }: Invocation,
+  { webhook, versioned }: WebhookInvocation,
   sent: KubeObject | null,
   { patch = '', patchType = 'JSONPatch' }: AdmissionResponse,
-): Verdict | CallFailure {
+): AdmissionVerdict | CallFailure {
   const undecodable = (error: string) => ({
     failure: `received undecodable patch in webhook response: ${error}`,
   })
@@ -103,4 +103,4 @@ function applyPatch(
   return patched.ok ? decodePatched(versioned, patched.value) : internalError(patched.error)
 }
 
-const internalError = (message: string): Rejection => reject(internalErrorStatus(message))
+const internalError = (message: string): AdmissionRejection => reject(internalErrorStatus(message))

@@ -6,7 +6,7 @@ import type { AdmissionAttributes } from '../../attributes'
 import {
   type AdmissionContext,
   groupResource,
-  type Rejection,
+  type AdmissionRejection,
   reject,
   type Waiting,
 } from '../../context'
@@ -20,7 +20,7 @@ export interface WebhookConfiguration {
   readonly webhooks?: readonly Webhook[]
 }
 
-export interface Invocation {
+export interface WebhookInvocation {
   readonly ok: true
   readonly webhook: Webhook
   /** The request as the client sent it. */
@@ -46,7 +46,7 @@ export function* invocationOf(
   webhook: Webhook,
   requested: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<Invocation | Rejection | undefined> {
+): Waiting<WebhookInvocation | AdmissionRejection | undefined> {
   const resource = matchRules(webhook, requested, context)
   if (!resource) return undefined
   const isSelected = matchSelectors(webhook, requested, context)

@@ -9,10 +9,10 @@ import {
   matchRules,
 } from '../../matching'
 import { isSameObject } from '../../patched-object'
-import { type AdmissionPlugin, notReusable, type Verdict } from '../../plugin'
+import { type AdmissionPlugin, notReusable, type AdmissionVerdict } from '../../plugin'
 import type { Reinvocation } from '../../reinvocation'
 import { callWebhook } from './call'
-import { anyRuleMatches, type Invocation, invocationOf } from './invocation'
+import { anyRuleMatches, type WebhookInvocation, invocationOf } from './invocation'
 
 const name = 'MutatingAdmissionWebhook'
 
@@ -53,7 +53,7 @@ function* dispatch(
   initial: AdmissionAttributes,
   context: AdmissionContext,
   reinvocation: Reinvocation,
-): Waiting<Verdict> {
+): Waiting<AdmissionVerdict> {
   const tracker = reinvocation.trackerOf(name)
   tracker.beginPass(initial.object)
   let attributes = initial
@@ -81,7 +81,7 @@ function* dispatch(
 
 function* toRequestedVersion(
   object: KubeObject,
-  { requested, versioned }: Invocation,
+  { requested, versioned }: WebhookInvocation,
   context: AdmissionContext,
 ): Waiting<StepResult> {
   if (versioned === requested || !hasResourceKind(requested)) return { ok: true, object }

@@ -2,7 +2,7 @@ import { VALIDATINGWEBHOOKCONFIGURATIONS } from '../../../../resources'
 import type { AdmissionAttributes } from '../../attributes'
 import type { AdmissionContext, Waiting } from '../../context'
 import { isAdmissionConfiguration } from '../../matching'
-import { type AdmissionPlugin, allowed, type Verdict } from '../../plugin'
+import { type AdmissionPlugin, allowed, type AdmissionVerdict } from '../../plugin'
 import { callWebhook } from './call'
 import { anyRuleMatches, invocationOf } from './invocation'
 
@@ -21,8 +21,8 @@ export const validatingAdmissionWebhook: AdmissionPlugin = {
       : undefined,
 }
 
-function* dispatch(attributes: AdmissionAttributes, context: AdmissionContext): Waiting<Verdict> {
-  const calls: Waiting<Verdict>[] = []
+function* dispatch(attributes: AdmissionAttributes, context: AdmissionContext): Waiting<AdmissionVerdict> {
+  const calls: Waiting<AdmissionVerdict>[] = []
   for (const { webhooks = [] } of context.list(VALIDATINGWEBHOOKCONFIGURATIONS)) {
     for (const webhook of webhooks) {
       const invocation = yield* invocationOf(webhook, attributes, context)

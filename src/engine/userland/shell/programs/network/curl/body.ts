@@ -4,7 +4,7 @@ import type { Process } from '../../../process'
 import { readAll, readPath } from '../../../streams'
 import type { CurlOptions } from './options'
 
-export interface Body {
+export interface CurlBody {
   readonly bytes: Bytes
   readonly type: string | undefined
 }
@@ -15,7 +15,7 @@ const boundary = '------------------------d74496d66958873e'
  * Builds the request body from curl's upload, data and form options. Returns an error message if a
  * file cannot be read, and undefined if the request has no body.
  */
-export function* readBody(process: Process, options: CurlOptions): Task<Body | string | undefined> {
+export function* readBody(process: Process, options: CurlOptions): Task<CurlBody | string | undefined> {
   const upload = options.value('upload-file')
   if (upload !== undefined) {
     const bytes = yield* readContent(process, upload)
@@ -67,7 +67,7 @@ function* readContent(process: Process, path: string): Task<Bytes | undefined> {
   return content.ok ? content.value : undefined
 }
 
-function* formBody(process: Process, options: CurlOptions): Task<Body | string> {
+function* formBody(process: Process, options: CurlOptions): Task<CurlBody | string> {
   let bytes = ''
   for (const [, value] of options.data) {
     const [, name = '', text = ''] = /^([^=]*)=([\s\S]*)$/.exec(value) ?? []

@@ -10,7 +10,7 @@ import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { reportGap, reportUnsimulated, unknownGap } from '../../../options'
 import type { Process } from '../../../process'
 import { noteMissingHost } from '../addresses'
-import { type Body, readBody } from './body'
+import { type CurlBody, readBody } from './body'
 import { emptyMeter, formatProgressMeter } from './meter'
 import { type CurlOptions, parseCurlOptions } from './options'
 import type { CurlError, Transfer } from './result'
@@ -81,7 +81,7 @@ class Download {
   readonly #process: Process
   readonly #options: CurlOptions
   readonly #url: string
-  readonly #body: Body | undefined
+  readonly #body: CurlBody | undefined
   readonly #output: string | undefined
   #redirects = 0
   #connects = 0
@@ -91,7 +91,7 @@ class Download {
   constructor(
     session: CurlSession,
     url: string,
-    body: Body | undefined,
+    body: CurlBody | undefined,
     output: string | undefined,
   ) {
     this.#session = session
@@ -204,7 +204,7 @@ class Download {
     return options.has('get') ? 'GET' : defaultMethod
   }
 
-  #headers(url: ParsedUrl, body: Body | undefined): { readonly [name: string]: string } {
+  #headers(url: ParsedUrl, body: CurlBody | undefined): { readonly [name: string]: string } {
     const options = this.#options
     const user = options.value('user') ?? url.user
     const token = options.value('oauth2-bearer')

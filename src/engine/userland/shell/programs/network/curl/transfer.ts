@@ -1,11 +1,11 @@
 import { formatName } from '../../../../../api/pki/name'
 import { type Task, wait } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
-import type { Connection } from '../../../../net/connection'
+import type { TcpConnection } from '../../../../net/connection'
 import type {
   HttpRequest,
   HttpResponse,
-  Network,
+  SocketNetwork,
   NetworkError,
   NetworkResult,
 } from '../../../../net/network'
@@ -27,7 +27,7 @@ const noLimit = seconds(86_400)
 export interface CurlSession {
   readonly process: Process
   readonly options: CurlOptions
-  readonly connections: Map<string, { readonly connection: Connection; readonly address: string }>
+  readonly connections: Map<string, { readonly connection: TcpConnection; readonly address: string }>
 }
 
 /**
@@ -170,7 +170,7 @@ function toAlertError(alert: string) {
 const formatAddresses = (addresses: readonly string[] = []) => addresses.join(', ') || '(none)'
 
 /** Returns the local address that is used to reach `remote`: the address of the same IP family. */
-const localAddressFor = ({ address, address6 }: Network, remote: string) =>
+const localAddressFor = ({ address, address6 }: SocketNetwork, remote: string) =>
   remote.includes(':') ? (address6 ?? '::') : address
 
 /**

@@ -4,9 +4,9 @@ import { type Attribute, attributeOids, type Name } from '../../../../../api/pki
 import { usageNames } from './text'
 
 /** The `name = value` lines of each section. Those before the first heading are in section `''`. */
-export type Config = ReadonlyMap<string, readonly Attribute[]>
+export type OpensslConfig = ReadonlyMap<string, readonly Attribute[]>
 
-export function parseConfig(text: string): Config {
+export function parseConfig(text: string): OpensslConfig {
   let section: Attribute[] = []
   const config = new Map([['', section]])
   for (const line of text.split('\n').map((line) => (line.split('#')[0] ?? '').trim())) {
@@ -20,7 +20,7 @@ export function parseConfig(text: string): Config {
 }
 
 /** A setting of the `[req]` section. Undefined if it is absent. */
-export const requestSetting = (config: Config, name: string): string | undefined =>
+export const requestSetting = (config: OpensslConfig, name: string): string | undefined =>
   config.get('req')?.find(([key]) => key === name)?.[1]
 
 const longTypes: { readonly [name: string]: string } = {
@@ -42,7 +42,7 @@ function toName(pairs: readonly Attribute[]): Name {
 }
 
 /** The subject in the configuration's `distinguished_name` section. Empty if there is none. */
-export const configuredSubject = (config: Config): Name =>
+export const configuredSubject = (config: OpensslConfig): Name =>
   toName(config.get(requestSetting(config, 'distinguished_name') ?? '') ?? [])
 
 /** Parses a `-subj` argument such as `/O=dev/CN=jane`. Returns an error message if it is invalid. */
@@ -61,7 +61,7 @@ export function parseSubject(text: string): Name | string {
 
 /** Parses the extensions of a configuration section, followed by those of `-addext` flags. */
 export function parseExtensionLines(
-  config: Config,
+  config: OpensslConfig,
   section: string | undefined,
   added: readonly string[] = [],
 ): Extensions {

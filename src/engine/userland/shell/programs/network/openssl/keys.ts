@@ -6,7 +6,7 @@ import type { Task } from '../../../../../sim/task'
 import { refusedGap } from '../../../../../std/gap'
 import { fromPem, pem } from '../../../../../std/pem'
 import { formatModulus } from './text'
-import type { Command, OpensslTool } from './tool'
+import type { OpensslCommand, OpensslTool } from './tool'
 
 /**
  * Generates a key as `-newkey` describes it: `rsa`, `rsa:4096` or `4096`. Returns undefined after
@@ -34,7 +34,7 @@ export function* readKey(
   return key
 }
 
-export const genrsa: Command = function* (tool) {
+export const genrsa: OpensslCommand = function* (tool) {
   const { flags } = tool
   const key = yield* newKey(tool, flags.value('algorithm') ?? flags.operands[0] ?? 'rsa')
   if (!key) return 1
@@ -45,7 +45,7 @@ export const genrsa: Command = function* (tool) {
   )
 }
 
-export const rsa: Command = function* (tool) {
+export const rsa: OpensslCommand = function* (tool) {
   const { flags, process } = tool
   const path = flags.value('in')
   const key = flags.has('pubin') ? undefined : yield* readKey(tool, path)

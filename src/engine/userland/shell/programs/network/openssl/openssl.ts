@@ -5,7 +5,7 @@ import type { Process } from '../../../process'
 import { OpensslFlags } from './flags'
 import { genrsa, rsa } from './keys'
 import { req } from './req'
-import { type Command, OpensslTool } from './tool'
+import { type OpensslCommand, OpensslTool } from './tool'
 import { dgst, encode, passwd, rand } from './utilities'
 import { sClient, verify } from './verify'
 import { x509 } from './x509'
@@ -44,7 +44,7 @@ export function* openssl(process: Process): Task<number> {
   return 1
 }
 
-const commands: { readonly [name: string]: Command } = {
+const commands: { readonly [name: string]: OpensslCommand } = {
   base64: encode,
   dgst,
   enc: encode,

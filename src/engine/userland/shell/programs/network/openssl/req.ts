@@ -19,7 +19,7 @@ import {
 } from './config'
 import { newKey, readKey } from './keys'
 import { formatCertificateRequest, formatModulus } from './text'
-import type { Command, OpensslTool } from './tool'
+import type { OpensslCommand, OpensslTool } from './tool'
 import { newValidity } from './x509'
 
 /** The subject that results from accepting the default at each of openssl's prompts. */
@@ -29,7 +29,7 @@ const defaultSubject: Name = [
   ['O', 'Internet Widgits Pty Ltd'],
 ]
 
-export const req: Command = function* (tool) {
+export const req: OpensslCommand = function* (tool) {
   const { flags } = tool
   const isCreating = ['new', 'newkey', 'x509', 'key'].some((flag) => flags.has(flag))
   if (flags.has('in') || !isCreating) return yield* printRequest(tool)

@@ -69,4 +69,4 @@ export class OpensslTool {
   }
 }
 
-export type Command = (tool: OpensslTool) => Task<number>
+export type OpensslCommand = (tool: OpensslTool) => Task<number>

@@ -6,11 +6,11 @@ import { toByteArray } from '../../../../../std/bytes'
 import { hashPassword } from '../../../../codecs/apr1'
 import { readAll } from '../../../streams'
 import { formatHex } from './text'
-import type { Command } from './tool'
+import type { OpensslCommand } from './tool'
 
 const randomBytesMax = 1_048_576
 
-export const rand: Command = function* (tool) {
+export const rand: OpensslCommand = function* (tool) {
   const bytes = tool.random(Math.min(randomBytesMax, Number(tool.flags.operands[0] ?? 0)))
   if (tool.flags.has('hex')) return yield* tool.write(`${formatHex(bytes, '').toLowerCase()}\n`)
   return yield* tool.write(
@@ -20,7 +20,7 @@ export const rand: Command = function* (tool) {
   )
 }
 
-export const encode: Command = function* (tool) {
+export const encode: OpensslCommand = function* (tool) {
   const text = yield* tool.read(tool.flags.value('in') ?? tool.flags.operands[0], 'input')
   if (text === undefined) return 1
   if (tool.flags.has('d')) return yield* tool.write(decodeBase64(text))
@@ -30,7 +30,7 @@ export const encode: Command = function* (tool) {
   )
 }
 
-export const passwd: Command = function* (tool) {
+export const passwd: OpensslCommand = function* (tool) {
   const { flags } = tool
   const salt = flags.value('salt') ?? encodeBase64(tool.random(6)).replaceAll('+', '.')
   const passwords =
@@ -43,7 +43,7 @@ export const passwd: Command = function* (tool) {
 
 const hashes = { md5, sha1, sha256, sha512 } as const
 
-export const dgst: Command = function* (tool) {
+export const dgst: OpensslCommand = function* (tool) {
   const { flags, name } = tool
   const kind =
     (Object.keys(hashes) as (keyof typeof hashes)[]).find(

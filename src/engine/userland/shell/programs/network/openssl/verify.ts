@@ -5,12 +5,12 @@ import { wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { verifyChain } from '../trust'
 import { formatCertificateDate, joinLines } from './text'
-import type { Command } from './tool'
+import type { OpensslCommand } from './tool'
 import { readCertificate } from './x509'
 
 const purposes = { sslclient: 'client auth', sslserver: 'server auth' } as const
 
-export const verify: Command = function* (tool) {
+export const verify: OpensslCommand = function* (tool) {
   const { flags, process } = tool
   const purpose = flags.value('purpose')
   const options = {
@@ -33,7 +33,7 @@ export const verify: Command = function* (tool) {
   return code
 }
 
-export const sClient: Command = function* (tool) {
+export const sClient: OpensslCommand = function* (tool) {
   const { process, flags } = tool
   const { computer } = process
   const address = flags.value('connect') ?? flags.operands[0] ?? 'localhost'

@@ -26,11 +26,11 @@ import {
   formatModulus,
   joinLines,
 } from './text'
-import type { Command, OpensslTool } from './tool'
+import type { OpensslCommand, OpensslTool } from './tool'
 
 const defaultDays = '30'
 
-export const x509: Command = function* (tool) {
+export const x509: OpensslCommand = function* (tool) {
   const { flags } = tool
   if (flags.has('req')) return yield* signRequest(tool)
   const certificate = yield* readCertificate(tool, flags.value('in'))

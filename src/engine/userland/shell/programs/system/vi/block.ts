@@ -5,7 +5,7 @@ import { expandTabs } from './settings'
 import { checkLength, indentOf, type Rows, type TextBuffer } from './text-buffer'
 
 /** A rectangle of text. Unlike in Vim, a tab counts as one column. */
-export interface Block extends Rows {
+export interface ViBlock extends Rows {
   readonly left: number
   /** The column after the block. Infinity if it extends to the end of each line, after `$`. */
   readonly right: number
@@ -15,7 +15,7 @@ function mapLines(text: TextBuffer, rows: Rows, map: (line: string) => string): 
   text.replaceLines(rows, text.linesIn(rows).map(map))
 }
 
-export function yankBlock(session: ViSession, block: Block): void {
+export function yankBlock(session: ViSession, block: ViBlock): void {
   const { left, right } = block
   const lines = session.text.linesIn(block)
   const width = lines.reduce((max, line) => Math.max(max, line.slice(left, right).length), 0)
@@ -25,12 +25,12 @@ export function yankBlock(session: ViSession, block: Block): void {
   session.register = { text: parts.join('\n'), isLinewise: false, isBlock: true }
 }
 
-export function deleteBlock(session: ViSession, block: Block): void {
+export function deleteBlock(session: ViSession, block: ViBlock): void {
   yankBlock(session, block)
   mapLines(session.text, block, (line) => line.slice(0, block.left) + line.slice(block.right))
 }
 
-export function fillBlock(text: TextBuffer, block: Block, character: string): void {
+export function fillBlock(text: TextBuffer, block: ViBlock, character: string): void {
   const { left, right } = block
   mapLines(text, block, (line) => {
     const filled = character.repeat(line.slice(left, right).length)
@@ -39,7 +39,7 @@ export function fillBlock(text: TextBuffer, block: Block, character: string): vo
 }
 
 /** Widens the blanks at a block's left edge by a number of shift widths, or narrows them. */
-export function shiftBlock({ text, settings }: ViSession, block: Block, levels: number): void {
+export function shiftBlock({ text, settings }: ViSession, block: ViBlock, levels: number): void {
   const { expandtab, shiftwidth, tabstop } = settings
   mapLines(text, block, (line) => {
     if (line === '' || line.length < block.left) return line
@@ -76,7 +76,7 @@ export function putBlock({ text, register }: ViSession, isAfter: boolean, times:
  * Moves the cursor to where `I`, `A` or `c` inserts in a block's first line. Returns a function for
  * the end of insert mode, which copies the typed text to the other lines unless it has a line break.
  */
-export function startBlockInsert(text: TextBuffer, block: Block, key: string): () => void {
+export function startBlockInsert(text: TextBuffer, block: ViBlock, key: string): () => void {
   const { first, last, left } = block
   const column = key === 'A' ? block.right : left
   const pad = (line: string) => (column === Infinity ? line : line.padEnd(column))

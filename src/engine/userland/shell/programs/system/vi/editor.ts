@@ -1,6 +1,6 @@
 import { recordError } from '../../../../../std/gap'
 import {
-  type Block,
+  type ViBlock,
   deleteBlock,
   fillBlock,
   putBlock,
@@ -14,18 +14,18 @@ import { pastedText } from './keys'
 import { motionKeys, motionOf, textObjectKeys, textObjectOf } from './motions'
 import {
   autoIndent,
-  type Command,
+  type ViCommand,
   cut,
   join,
   overwrite,
   put,
   rowsOf,
-  type Span,
+  type ViSpan,
   shift,
   spanOf,
 } from './operators'
 import type { ViSession } from './session'
-import { indentOf, inOrder, type Position, ViError, viGap } from './text-buffer'
+import { indentOf, inOrder, type BufferPosition, ViError, viGap } from './text-buffer'
 
 const countMax = 10_000
 const ctrlV = '\x16'
@@ -57,7 +57,7 @@ export class ViEditor {
   /** The number of rows of text on the screen. */
   height = 23
   /** The fixed end of the selection, and the key that started it. Undefined outside visual mode. */
-  #anchor: (Position & { readonly key: string }) | undefined
+  #anchor: (BufferPosition & { readonly key: string }) | undefined
   /** The column that `j` and `k` aim for. Undefined if it is the cursor's. */
   #wantedColumn: number | undefined
   #lastChange: Change | undefined
@@ -69,14 +69,14 @@ export class ViEditor {
   }
 
   /** Undefined outside visual mode. */
-  get selection(): Span | undefined {
+  get selection(): ViSpan | undefined {
     if (!this.#anchor) return undefined
     const [from, { row, column }] = inOrder(this.#anchor, this.session.text.cursor)
     return { from, to: { row, column: column + 1 }, isLinewise: this.#anchor.key === 'V' }
   }
 
   /** Undefined unless the selection is a block. */
-  get block(): Block | undefined {
+  get block(): ViBlock | undefined {
     const anchor = this.#anchor
     if (anchor?.key !== ctrlV) return undefined
     const { row, column, line } = this.session.text
@@ -215,7 +215,7 @@ export class ViEditor {
     if (key !== ctrlV) this.#wantedColumn = undefined
   }
 
-  #runOnBlock({ first, last, left, right }: Block, key: string, count: number | undefined): void {
+  #runOnBlock({ first, last, left, right }: ViBlock, key: string, count: number | undefined): void {
     const { session } = this
     const { text } = session
     this.#anchor = undefined
@@ -240,7 +240,7 @@ export class ViEditor {
     else this.#change(count, run)
   }
 
-  #runOnSelection(selection: Span, key: string, count: number | undefined): void {
+  #runOnSelection(selection: ViSpan, key: string, count: number | undefined): void {
     const { session } = this
     const { text } = session
     const { from, to } = selection
@@ -263,7 +263,7 @@ export class ViEditor {
     else this.#change(count, run)
   }
 
-  #operate({ operator, key, count }: Command): void {
+  #operate({ operator, key, count }: ViCommand): void {
     if (!motionKeys.test(key) && !textObjectKeys.test(key)) throw notSimulated(operator + key)
     const run = (count: number | undefined) => {
       const span = spanOf(this.session, { operator, key, count })
@@ -273,7 +273,7 @@ export class ViEditor {
     else this.#change(count, run)
   }
 
-  #apply(operator: string, span: Span, levels = 1): void {
+  #apply(operator: string, span: ViSpan, levels = 1): void {
     if (operator === '>') shift(this.session, rowsOf(span), levels)
     else if (operator === '<') shift(this.session, rowsOf(span), -levels)
     else cut(this.session, span, operator)

@@ -1,9 +1,9 @@
 import { findNext } from './search'
 import type { ViSession } from './session'
-import { indentOf, type Position, type TextBuffer } from './text-buffer'
+import { indentOf, type BufferPosition, type TextBuffer } from './text-buffer'
 
 /** The position that a vi motion moves the cursor to. */
-export interface Motion extends Position {
+export interface Motion extends BufferPosition {
   /** Whether an operator applied to this motion acts on whole lines. */
   readonly isLinewise?: boolean
   /** Whether an operator applied to this motion includes the character at the target position. */
@@ -23,8 +23,8 @@ export function motionOf(session: ViSession, key: string, count?: number): Motio
     const row = Math.max(0, Math.min(target, lastRow))
     return { row, column: indentOf(lines[row]).length, isLinewise: true }
   }
-  const repeat = (step: (from: Position) => Position): Position =>
-    Array.from({ length: times }).reduce<Position>(step, text.cursor)
+  const repeat = (step: (from: BufferPosition) => BufferPosition): BufferPosition =>
+    Array.from({ length: times }).reduce<BufferPosition>(step, text.cursor)
   const isBigWord = /[WBE]/.test(key)
   const words = (row: number) => wordsIn(lines[row] ?? '', isBigWord)
   switch (key[0]) {
@@ -83,7 +83,7 @@ const columnsOf = (matches: Iterable<RegExpExecArray>): readonly Columns[] =>
 export const wordsIn = (line: string, isBig: boolean): readonly Columns[] =>
   columnsOf(isBig ? line.matchAll(/\S+|^$/g) : line.matchAll(/[\p{L}\w]+|[^\p{L}\w\s]+|^$/gu))
 
-function nextStop(lines: readonly string[], from: Position, stops: Stops): Position {
+function nextStop(lines: readonly string[], from: BufferPosition, stops: Stops): BufferPosition {
   for (let { row } = from; row < lines.length; row++) {
     const column = stops(row).find((stop) => stop > (row === from.row ? from.column : -1))
     if (column !== undefined) return { row, column }
@@ -91,7 +91,7 @@ function nextStop(lines: readonly string[], from: Position, stops: Stops): Posit
   return endOf(lines)
 }
 
-function previousStop(from: Position, stops: Stops): Position {
+function previousStop(from: BufferPosition, stops: Stops): BufferPosition {
   for (let { row } = from; row >= 0; row--) {
     const column = stops(row).findLast((stop) => row < from.row || stop < from.column)
     if (column !== undefined) return { row, column }
@@ -99,14 +99,14 @@ function previousStop(from: Position, stops: Stops): Position {
   return { row: 0, column: 0 }
 }
 
-function paragraphEdge(lines: readonly string[], from: number, step: 1 | -1): Position {
+function paragraphEdge(lines: readonly string[], from: number, step: 1 | -1): BufferPosition {
   let row = from
   while (lines[row] === '') row += step
   while (lines[row]) row += step
   return row < lines.length ? { row: Math.max(0, row), column: 0 } : endOf(lines)
 }
 
-const endOf = (lines: readonly string[]): Position => ({
+const endOf = (lines: readonly string[]): BufferPosition => ({
   row: lines.length - 1,
   column: lines.at(-1)?.length ?? 0,
 })

@@ -3,19 +3,19 @@
 import { motionOf, textObjectKeys, textObjectOf, wordsIn } from './motions'
 import type { ViSession } from './session'
 import { expandTabs } from './settings'
-import { checkLength, indentOf, inOrder, type Position, type Rows } from './text-buffer'
+import { checkLength, indentOf, inOrder, type BufferPosition, type Rows } from './text-buffer'
 
 /** The text that an operator acts on. `to` is excluded, unless the span consists of whole lines. */
-export interface Span {
-  readonly from: Position
-  readonly to: Position
+export interface ViSpan {
+  readonly from: BufferPosition
+  readonly to: BufferPosition
   readonly isLinewise: boolean
 }
 
-export const rowsOf = ({ from, to }: Span): Rows => ({ first: from.row, last: to.row })
+export const rowsOf = ({ from, to }: ViSpan): Rows => ({ first: from.row, last: to.row })
 
 /** A complete command of normal or visual mode, such as `3dw`. */
-export interface Command {
+export interface ViCommand {
   /** One of `d`, `c`, `y`, `>` and `<`, or empty. */
   readonly operator: string
   readonly key: string
@@ -24,10 +24,10 @@ export interface Command {
 }
 
 /** Returns the span of an operator's motion or text object. Undefined if the motion fails. */
-export function spanOf(session: ViSession, { operator, key, count }: Command): Span | undefined {
+export function spanOf(session: ViSession, { operator, key, count }: ViCommand): ViSpan | undefined {
   const { text } = session
   const { row, column, line, lines } = text
-  const inRow = (start: number, end: number): Span => ({
+  const inRow = (start: number, end: number): ViSpan => ({
     from: { row, column: start },
     to: { row, column: end },
     isLinewise: false,
@@ -59,7 +59,7 @@ export function spanOf(session: ViSession, { operator, key, count }: Command): S
 }
 
 /** Yanks a span, and deletes it unless the operator is `y`. For `c`, one of its lines remains. */
-export function cut(session: ViSession, span: Span, operator: string): void {
+export function cut(session: ViSession, span: ViSpan, operator: string): void {
   const { text } = session
   const { from, to, isLinewise } = span
   const rows = rowsOf(span)

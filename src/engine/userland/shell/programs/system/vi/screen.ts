@@ -1,5 +1,5 @@
 import type { ViEditor } from './editor'
-import { expandTabs, type Settings } from './settings'
+import { expandTabs, type ViSettings } from './settings'
 
 interface Viewport {
   readonly columns: number
@@ -72,7 +72,7 @@ function statusLine({ mode, selection, block, session }: ViEditor, width: number
 }
 
 /** Expands tabs, and shows other control characters as `^M`, so that they can't act on the terminal. */
-function visibleText(line: string, settings: Settings): string {
+function visibleText(line: string, settings: ViSettings): string {
   const controls = settings.list ? /\p{Cc}/gu : /[^\P{Cc}\t]/gu
   const caret = (control: string) => `^${String.fromCharCode(control.charCodeAt(0) ^ 0x40)}`
   return expandTabs(line.replace(controls, caret), settings)

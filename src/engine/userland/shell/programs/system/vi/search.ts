@@ -1,7 +1,7 @@
 import { bytesOf, textOf } from '../../../../../std/bytes'
 import { Expression } from '../../../../../std/regex/expression'
 import type { ViSession } from './session'
-import { type Position, ViError } from './text-buffer'
+import { type BufferPosition, ViError } from './text-buffer'
 
 /** Compiles a pattern and makes it the last search. An empty pattern stands for the last search. */
 export function compilePattern(session: ViSession, typed: string, ignoreCase = false): Expression {
@@ -30,7 +30,7 @@ export const patternNotFound = ({ lastSearch }: ViSession): ViError =>
   new ViError(`E486: Pattern not found: ${lastSearch.pattern}`)
 
 /** Returns the next or previous match of the last search, wrapping around the ends of the text. */
-export function findNext(session: ViSession, from: Position, isForward: boolean): Position {
+export function findNext(session: ViSession, from: BufferPosition, isForward: boolean): BufferPosition {
   const expression = compilePattern(session, '')
   const { lines } = session.text
   for (let distance = 0; distance <= lines.length; distance++) {

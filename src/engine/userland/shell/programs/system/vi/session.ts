@@ -1,6 +1,6 @@
 import type { GapRecorder } from '../../../../../std/gap'
 import type { UserFiles } from '../../../../files/file-system'
-import { defaultSettings, type Settings } from './settings'
+import { defaultSettings, type ViSettings } from './settings'
 import { type Rows, TextBuffer } from './text-buffer'
 
 interface Register {
@@ -14,7 +14,7 @@ export class ViSession {
   readonly text: TextBuffer
   readonly files: Pick<UserFiles, 'read' | 'write'>
   readonly recorder: GapRecorder
-  readonly settings: Settings = { ...defaultSettings }
+  readonly settings: ViSettings = { ...defaultSettings }
   /** The path of the file being edited. Undefined if the buffer has no file name yet. */
   path: string | undefined
   /** The unnamed register: the text that was last deleted or yanked. */

@@ -14,9 +14,9 @@ export const defaultSettings = {
   tabstop: 8,
 }
 
-export type Settings = typeof defaultSettings
+export type ViSettings = typeof defaultSettings
 
-const abbreviations = new Map<string, keyof Settings>([
+const abbreviations = new Map<string, keyof ViSettings>([
   ['ai', 'autoindent'],
   ['et', 'expandtab'],
   ['ic', 'ignorecase'],
@@ -30,14 +30,14 @@ const abbreviations = new Map<string, keyof Settings>([
 const widthMax = 100
 
 /** Applies the words after `:set`, such as `et sw=2 nonu`. Throws at the end if any was rejected. */
-export function setOptions(settings: Settings, words: string): void {
+export function setOptions(settings: ViSettings, words: string): void {
   const rejected = words.split(/\s+/).filter((word) => !setOption(settings, word))
   if (rejected.length > 0) throw new ViError(viGap(`:set ${rejected.join(' ')}`))
 }
 
-function setOption(settings: Settings, word: string): boolean {
+function setOption(settings: ViSettings, word: string): boolean {
   const [, no, typed = '', toggle, digits] = /^(no)?([a-z]+)(?:(!)|=(\d+))?$/.exec(word) ?? []
-  const name = abbreviations.get(typed) ?? (typed as keyof Settings)
+  const name = abbreviations.get(typed) ?? (typed as keyof ViSettings)
   const isNumber = digits !== undefined
   if (typeof settings[name] !== (isNumber ? 'number' : 'boolean')) return false
   const width = Number(digits)
@@ -47,7 +47,7 @@ function setOption(settings: Settings, word: string): boolean {
   return true
 }
 
-export function expandTabs(line: string, { tabstop }: Settings): string {
+export function expandTabs(line: string, { tabstop }: ViSettings): string {
   return line
     .split('\t')
     .reduce((text, part) => text + ' '.repeat(tabstop - (text.length % tabstop)) + part)

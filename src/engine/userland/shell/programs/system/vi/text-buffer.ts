@@ -1,6 +1,6 @@
 import { type Gap, ProgramError, refusedGap } from '../../../../../std/gap'
 
-export interface Position {
+export interface BufferPosition {
   readonly row: number
   readonly column: number
 }
@@ -13,7 +13,7 @@ export interface Rows {
 
 interface Revision {
   readonly lines: readonly string[]
-  readonly cursor: Position
+  readonly cursor: BufferPosition
 }
 
 /** A command that failed. Its message replaces the status line. */
@@ -53,7 +53,7 @@ export class TextBuffer {
     return text && text + this.#lineEnd
   }
 
-  get cursor(): Position {
+  get cursor(): BufferPosition {
     return { row: this.row, column: this.column }
   }
 
@@ -108,7 +108,7 @@ export class TextBuffer {
    * Moves the cursor to the nearest valid position. In insert mode, the cursor may also be just
    * past the end of the line.
    */
-  moveTo({ row, column }: Position, isInsertMode = false): void {
+  moveTo({ row, column }: BufferPosition, isInsertMode = false): void {
     this.row = Math.max(0, Math.min(row, this.lines.length - 1))
     const last = isInsertMode ? this.line.length : this.line.length - 1
     this.column = Math.max(0, Math.min(column, last))
@@ -135,7 +135,7 @@ export class TextBuffer {
   }
 
   /** Replaces the text from `from` up to but not including `to`, and puts the cursor after it. */
-  replace(from: Position, to: Position, text: string): void {
+  replace(from: BufferPosition, to: BufferPosition, text: string): void {
     const before = (this.lines[from.row] ?? '').slice(0, from.column)
     const after = (this.lines[to.row] ?? '').slice(to.column)
     const lines = (before + text + after).split('\n')
@@ -148,7 +148,7 @@ export class TextBuffer {
     this.replace(this.cursor, this.cursor, text)
   }
 
-  textBetween(from: Position, to: Position): string {
+  textBetween(from: BufferPosition, to: BufferPosition): string {
     const lines = this.lines.slice(from.row, to.row)
     lines.push((this.lines[to.row] ?? '').slice(0, to.column))
     return lines.join('\n').slice(from.column)
@@ -158,7 +158,7 @@ export class TextBuffer {
 export const indentOf = (line = ''): string => /^[ \t]*/.exec(line)?.[0] ?? ''
 
 /** Returns two positions in the order of the text. */
-export const inOrder = (a: Position, b: Position): readonly [Position, Position] =>
+export const inOrder = (a: BufferPosition, b: BufferPosition): readonly [BufferPosition, BufferPosition] =>
   (a.row - b.row || a.column - b.column) > 0 ? [b, a] : [a, b]
 
 export function checkLength(length: number): void {

@@ -28,7 +28,7 @@ export interface Jump {
  * - `join`: concatenate two strings.
  * - `walk`: push an iterator over an array's keys.
  */
-export type Instruction =
+export type AwkInstruction =
   | { readonly do: 'push'; readonly value: Scalar | Expression }
   | { readonly do: 'load' | 'array'; readonly slot: Slot }
   | { readonly do: 'load field' | 'load element' | 'drop' | 'twin' }
@@ -87,7 +87,7 @@ export interface CompiledRoutine {
  * per-record and END rules start.
  */
 export interface AwkBytecode {
-  readonly instructions: readonly Instruction[]
+  readonly instructions: readonly AwkInstruction[]
   readonly begin: number
   readonly main: number
   readonly end: number

@@ -1,14 +1,14 @@
 import { textOf } from '../../../../../std/bytes'
 import { Expression } from '../../../../../std/regex/expression'
-import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './bytecode'
+import type { AwkBytecode, CompiledRoutine, AwkInstruction, Jump, Slot } from './bytecode'
 import {
   type AwkProgram,
   AwkSyntaxError,
-  type Expr,
+  type AwkExpr,
   type LValue,
   type Routine,
-  type Rule,
-  type Statement,
+  type AwkRule,
+  type AwkStatement,
 } from './syntax'
 
 /** awk's special variables. They take the first global slots, in this order. */
@@ -66,7 +66,7 @@ const argumentsMin: { readonly [name: string]: number } = {
 
 /** Compiles an awk syntax tree to bytecode. */
 export class AwkCompiler {
-  readonly #instructions: Instruction[] = []
+  readonly #instructions: AwkInstruction[] = []
   readonly #globals = new Map<string, number>()
   readonly #routines = new Map<string, CompiledRoutine>()
   /**
@@ -101,7 +101,7 @@ export class AwkCompiler {
       this.#emit({ do: 'return' })
     }
     this.#routine = undefined
-    const compileRules = (isSelected: (rule: Rule) => boolean) => {
+    const compileRules = (isSelected: (rule: AwkRule) => boolean) => {
       const at = this.#instructions.length
       for (const rule of rules.filter(isSelected)) this.#rule(rule)
       this.#emit({ do: 'end' })
@@ -115,7 +115,7 @@ export class AwkCompiler {
     return { instructions, begin, main, end, readsRecords, globals: this.#globals }
   }
 
-  #emit<I extends Instruction>(instruction: I): I {
+  #emit<I extends AwkInstruction>(instruction: I): I {
     this.#instructions.push(instruction)
     return instruction
   }
@@ -158,9 +158,9 @@ export class AwkCompiler {
   /** Walks a syntax subtree and records every variable that it uses as an array. */
   #markArrays(part: unknown): void {
     if (typeof part !== 'object' || part === null) return
-    const node = part as Partial<Extract<Expr, { is: 'call' }>> & { readonly array?: string }
+    const node = part as Partial<Extract<AwkExpr, { is: 'call' }>> & { readonly array?: string }
     if (node.array !== undefined) this.#arrays.add(this.#scopedName(node.array))
-    const { is, name, args } = node as { is?: string; name?: string; args?: readonly Expr[] }
+    const { is, name, args } = node as { is?: string; name?: string; args?: readonly AwkExpr[] }
     args?.forEach((arg, i) => {
       if (arg.is !== 'name') return
       const routine = is === 'call' ? this.#routines.get(name as string) : undefined
@@ -177,11 +177,11 @@ export class AwkCompiler {
     return isLocal ? `${this.#routine?.name}/${name}` : name
   }
 
-  #rule({ pattern, action }: Rule): void {
-    const print: Statement = { is: 'print', isFormatted: false, items: [], redirection: undefined }
+  #rule({ pattern, action }: AwkRule): void {
+    const print: AwkStatement = { is: 'print', isFormatted: false, items: [], redirection: undefined }
     const jumps: Jump[] = []
     if (typeof pattern !== 'string' && pattern.length > 0) {
-      const [first, last] = pattern as readonly [Expr, Expr?]
+      const [first, last] = pattern as readonly [AwkExpr, AwkExpr?]
       if (last) this.#range(first, last, jumps)
       else {
         this.#expression(first)
@@ -196,7 +196,7 @@ export class AwkCompiler {
    * Compiles a range pattern, `first, last`. Appends the jump that skips the rule's action to
    * `jumps`.
    */
-  #range(first: Expr, last: Expr, jumps: Jump[]): void {
+  #range(first: AwkExpr, last: AwkExpr, jumps: Jump[]): void {
     const number = this.#rangeCount++
     this.#emit({ do: 'in range', number })
     const isOpen = this.#emitJump('go if')
@@ -210,7 +210,7 @@ export class AwkCompiler {
     this.#patchJumps(staysOpen)
   }
 
-  #statement(statement: Statement): void {
+  #statement(statement: AwkStatement): void {
     switch (statement.is) {
       case 'block':
         for (const item of statement.body) this.#statement(item)
@@ -272,7 +272,7 @@ export class AwkCompiler {
     }
   }
 
-  #loopBody(body: Statement): Loop {
+  #loopBody(body: AwkStatement): Loop {
     const loop: Loop = { breaks: [], continues: [] }
     this.#loops.push(loop)
     this.#statement(body)
@@ -280,7 +280,7 @@ export class AwkCompiler {
     return loop
   }
 
-  #loop(statement: Extract<Statement, { is: 'while' | 'do' | 'for' }>): void {
+  #loop(statement: Extract<AwkStatement, { is: 'while' | 'do' | 'for' }>): void {
     const isFor = statement.is === 'for'
     if (isFor && statement.first) this.#statement(statement.first)
     const start = this.#instructions.length
@@ -299,7 +299,7 @@ export class AwkCompiler {
     this.#patchJumps(...loop.breaks)
   }
 
-  #forIn({ name, array, body }: Extract<Statement, { is: 'each' }>): void {
+  #forIn({ name, array, body }: Extract<AwkStatement, { is: 'each' }>): void {
     this.#emit({ do: 'array', slot: this.#slot(array) })
     this.#emit({ do: 'walk' })
     const start = this.#instructions.length
@@ -314,7 +314,7 @@ export class AwkCompiler {
     this.#emit({ do: 'drop' })
   }
 
-  #keys(keys: readonly Expr[]): void {
+  #keys(keys: readonly AwkExpr[]): void {
     for (const key of keys) this.#expression(key)
     this.#emit({ do: 'keys', count: keys.length })
   }
@@ -341,7 +341,7 @@ export class AwkCompiler {
     this.#emit({ do: 'store', ...this.#targetOf(target), operator: undefined })
   }
 
-  #expression(expression: Expr): void {
+  #expression(expression: AwkExpr): void {
     switch (expression.is) {
       case 'number':
       case 'string':
@@ -429,13 +429,13 @@ export class AwkCompiler {
    * Compiles an operand that can be a regex. A regex literal is pushed as is, not matched against
    * `$0`.
    */
-  #pattern(expression: Expr): void {
+  #pattern(expression: AwkExpr): void {
     if (expression.is === 'regex') {
       this.#emit({ do: 'push', value: compileAwkRegex(expression.source) })
     } else this.#expression(expression)
   }
 
-  #logic({ operator, left, right }: Extract<Expr, { is: 'logic' }>): void {
+  #logic({ operator, left, right }: Extract<AwkExpr, { is: 'logic' }>): void {
     this.#expression(left)
     this.#emit({ do: 'truth' })
     this.#emit({ do: 'twin' })
@@ -446,7 +446,7 @@ export class AwkCompiler {
     this.#patchJumps(end)
   }
 
-  #call({ name, args }: Extract<Expr, { is: 'call' }>): void {
+  #call({ name, args }: Extract<AwkExpr, { is: 'call' }>): void {
     const routine = this.#routines.get(name)
     if (!routine) {
       const message = `function ${name} never defined`
@@ -463,7 +463,7 @@ export class AwkCompiler {
     this.#emit({ do: 'call', routine, count: args.length })
   }
 
-  #builtin({ name, args }: Extract<Expr, { is: 'builtin' }>): void {
+  #builtin({ name, args }: Extract<AwkExpr, { is: 'builtin' }>): void {
     if (args.length < (argumentsMin[name] ?? 0)) {
       throw new AwkSyntaxError(`wrong number of arguments in call to ${name}`, this.#lastLine)
     }
@@ -500,7 +500,7 @@ export class AwkCompiler {
     this.#emit({ do: 'status' })
   }
 
-  #getline({ from, source, target }: Extract<Expr, { is: 'getline' }>): void {
+  #getline({ from, source, target }: Extract<AwkExpr, { is: 'getline' }>): void {
     if (source) this.#expression(source)
     this.#emit({ do: 'getline', from, hasTarget: target !== undefined })
     if (target) {

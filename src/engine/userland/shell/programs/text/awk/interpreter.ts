@@ -7,7 +7,7 @@ import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'
 import { runInShell } from '../popen'
 import { AwkRandom, callNumericBuiltin, patternOf, replaceMatches, substr } from './builtins'
-import type { AwkBytecode, CompiledRoutine, Instruction, Slot } from './bytecode'
+import type { AwkBytecode, CompiledRoutine, AwkInstruction, Slot } from './bytecode'
 import { splitFields } from './fields'
 import { MainInput } from './main-input'
 import { awkSprintf } from './printf'
@@ -155,7 +155,7 @@ export class AwkInterpreter {
       }
       if (this.#unchargedBytes > unchargedBytesMax || this.#unchargedBytes < -unchargedBytesMax)
         yield* this.#chargeMemory()
-      const instruction = instructions[pc++] as Instruction
+      const instruction = instructions[pc++] as AwkInstruction
       switch (instruction.do) {
         case 'go':
           pc = instruction.to
@@ -225,7 +225,7 @@ export class AwkInterpreter {
   }
 
   /** Runs an instruction that neither blocks nor jumps. */
-  #executeSimple(instruction: Instruction): void {
+  #executeSimple(instruction: AwkInstruction): void {
     const stack = this.#stack
     switch (instruction.do) {
       case 'push':
@@ -344,7 +344,7 @@ export class AwkInterpreter {
     array.set(key, value)
   }
 
-  #store(instruction: Extract<Instruction, { do: 'store' | 'step' }>): void {
+  #store(instruction: Extract<AwkInstruction, { do: 'store' | 'step' }>): void {
     const { target, slot } = instruction
     const operand = instruction.do === 'store' ? (this.#pop() as Scalar) : undefined
     const key = target === 'variable' ? undefined : this.#pop()
@@ -405,7 +405,7 @@ export class AwkInterpreter {
     }
   }
 
-  *#print({ isFormatted, count, to }: Extract<Instruction, { do: 'print' }>): Task<void> {
+  *#print({ isFormatted, count, to }: Extract<AwkInstruction, { do: 'print' }>): Task<void> {
     const target = to ? this.#popText() : ''
     const values = (
       count > 0 ? this.#stack.splice(-count) : [this.#variables.fields.get(0)]
@@ -428,7 +428,7 @@ export class AwkInterpreter {
     return awkSprintf(format, values, { numberFormat: this.#variables.text('CONVFMT'), isStrict })
   }
 
-  *#getline({ from, hasTarget }: Extract<Instruction, { do: 'getline' }>): Task<void> {
+  *#getline({ from, hasTarget }: Extract<AwkInstruction, { do: 'getline' }>): Task<void> {
     let line: Bytes | undefined
     if (from === 'main') line = yield* this.#input.next()
     else {

@@ -1,7 +1,7 @@
 import { controlEscapes } from '../../shell/escapes'
 import { AwkSyntaxError } from './syntax'
 
-export interface Token {
+export interface AwkToken {
   readonly is:
     | 'number'
     | 'string'
@@ -61,7 +61,7 @@ export class AwkLexer {
   readonly #isBusybox: boolean
   #at = 0
   #line = 1
-  current: Token
+  current: AwkToken
 
   constructor(source: string, isBusybox: boolean) {
     this.#source = source
@@ -69,7 +69,7 @@ export class AwkLexer {
     this.current = this.#scan()
   }
 
-  next(): Token {
+  next(): AwkToken {
     const token = this.current
     this.current = this.#scan()
     return token
@@ -100,7 +100,7 @@ export class AwkLexer {
     return found
   }
 
-  #scan(): Token {
+  #scan(): AwkToken {
     const whitespace = this.#consume(/(?:[ \t\r]|\\\r?\n|#.*)*/y) ?? ''
     this.#line += whitespace.split('\n').length - 1
     const line = this.#line
@@ -133,7 +133,7 @@ export class AwkLexer {
     return { is: 'operator', text, line }
   }
 
-  #kindOf(name: string): Token['is'] {
+  #kindOf(name: string): AwkToken['is'] {
     if (keywords.has(name)) return 'word'
     if (awkBuiltins.has(name) || (this.#isBusybox && busyboxBuiltins.has(name))) return 'builtin'
     return this.#source[this.#at] === '(' ? 'call' : 'name'

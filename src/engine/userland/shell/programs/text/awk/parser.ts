@@ -1,14 +1,14 @@
-import { AwkLexer, type Token } from './lexer'
+import { AwkLexer, type AwkToken } from './lexer'
 import {
   type AwkBinaryOperator,
   type AwkProgram,
   AwkSyntaxError,
-  type Expr,
+  type AwkExpr,
   type LValue,
   type Redirection,
   type Routine,
-  type Rule,
-  type Statement,
+  type AwkRule,
+  type AwkStatement,
 } from './syntax'
 
 /**
@@ -34,7 +34,7 @@ export class AwkParser {
   }
 
   program(): AwkProgram {
-    const rules: Rule[] = []
+    const rules: AwkRule[] = []
     const routines: Routine[] = []
     for (;;) {
       this.#skipTerminators()
@@ -44,7 +44,7 @@ export class AwkParser {
     }
   }
 
-  #fail({ text, line, is }: Token = this.#tokens.current): never {
+  #fail({ text, line, is }: AwkToken = this.#tokens.current): never {
     if (is === 'end') throw new AwkSyntaxError('missing } near end of file', line + 1)
     throw new AwkSyntaxError(`syntax error at or near ${text}`, line)
   }
@@ -93,8 +93,8 @@ export class AwkParser {
     return { name, parameters, body: this.#block() }
   }
 
-  #rule(): Rule {
-    let pattern: Rule['pattern'] = []
+  #rule(): AwkRule {
+    let pattern: AwkRule['pattern'] = []
     if (this.#accept('BEGIN')) pattern = 'BEGIN'
     else if (this.#accept('END')) pattern = 'END'
     else if (!this.#isAt('{')) {
@@ -109,9 +109,9 @@ export class AwkParser {
     return { pattern, action: undefined }
   }
 
-  #block(): Statement {
+  #block(): AwkStatement {
     this.#expect('{')
-    const body: Statement[] = []
+    const body: AwkStatement[] = []
     for (;;) {
       this.#skipTerminators()
       if (this.#accept('}')) return { is: 'block', body }
@@ -120,7 +120,7 @@ export class AwkParser {
   }
 
   /** Parses one statement and its terminator. */
-  #statement(): Statement {
+  #statement(): AwkStatement {
     if (this.#isAt('{')) return this.#block()
     if (this.#accept(';')) return { is: 'block', body: [] }
     const compound = this.#compound()
@@ -136,19 +136,19 @@ export class AwkParser {
     else if (is !== 'end' && !this.#isAt('}')) this.#fail()
   }
 
-  #body(): Statement {
+  #body(): AwkStatement {
     this.#skipNewlines()
     return this.#statement()
   }
 
-  #condition(): Expr {
+  #condition(): AwkExpr {
     this.#expect('(')
     const test = this.#expression()
     this.#expect(')')
     return test
   }
 
-  #compound(): Statement | undefined {
+  #compound(): AwkStatement | undefined {
     if (this.#accept('if')) {
       const test = this.#condition()
       const yes = this.#body()
@@ -169,7 +169,7 @@ export class AwkParser {
     return this.#accept('for') ? this.#for() : undefined
   }
 
-  #for(): Statement {
+  #for(): AwkStatement {
     this.#expect('(')
     const first = this.#isAt(';') ? undefined : this.#simple({ isLoopHead: true })
     if (this.#accept('in')) {
@@ -189,7 +189,7 @@ export class AwkParser {
     return { is: 'for', first, test, after, body: this.#body() }
   }
 
-  #simple(context: ExpressionContext = {}): Statement {
+  #simple(context: ExpressionContext = {}): AwkStatement {
     for (const is of ['next', 'nextfile', 'break', 'continue'] as const) {
       if (this.#accept(is)) return { is }
     }
@@ -214,8 +214,8 @@ export class AwkParser {
     return is === 'newline' || is === 'end' || this.#isAt(';', '}')
   }
 
-  #printArguments(): { items: readonly Expr[]; redirection: Redirection | undefined } {
-    let items: readonly Expr[] = []
+  #printArguments(): { items: readonly AwkExpr[]; redirection: Redirection | undefined } {
+    let items: readonly AwkExpr[] = []
     if (!this.#isEnd() && !this.#isAt('>', '>>', '|')) {
       const first = this.#expression({ isInPrint: true })
       const all = [first]
@@ -232,8 +232,8 @@ export class AwkParser {
   }
 
   /** Parses comma-separated expressions up to and including the closing bracket `close`. */
-  #list(close: string): Expr[] {
-    const items: Expr[] = []
+  #list(close: string): AwkExpr[] {
+    const items: AwkExpr[] = []
     this.#skipNewlines()
     while (!this.#accept(close)) {
       if (items.length > 0) {
@@ -246,7 +246,7 @@ export class AwkParser {
     return items
   }
 
-  #expression(context: ExpressionContext = {}): Expr {
+  #expression(context: ExpressionContext = {}): AwkExpr {
     const left = this.#conditional(context)
     const { is, text } = this.#tokens.current
     if (is !== 'operator' || !assignments.has(text) || !isLValue(left)) return left
@@ -256,7 +256,7 @@ export class AwkParser {
     return { is: 'assign', target: left, operator, value: this.#expression(context) }
   }
 
-  #conditional(context: ExpressionContext): Expr {
+  #conditional(context: ExpressionContext): AwkExpr {
     const test = this.#logic('||', context)
     if (!this.#accept('?')) return test
     this.#skipNewlines()
@@ -267,7 +267,7 @@ export class AwkParser {
     return { is: 'choice', test, yes, no: this.#expression(context) }
   }
 
-  #logic(operator: '&&' | '||', context: ExpressionContext): Expr {
+  #logic(operator: '&&' | '||', context: ExpressionContext): AwkExpr {
     const operand = () =>
       operator === '||' ? this.#logic('&&', context) : this.#membership(context)
     let left = operand()
@@ -278,7 +278,7 @@ export class AwkParser {
     return left
   }
 
-  #membership(context: ExpressionContext): Expr {
+  #membership(context: ExpressionContext): AwkExpr {
     let left = this.#match(context)
     while (!context.isLoopHead && this.#accept('in')) {
       left = { is: 'in', keys: left.is === 'group' ? left.items : [left], array: this.#name() }
@@ -286,7 +286,7 @@ export class AwkParser {
     return left
   }
 
-  #match(context: ExpressionContext): Expr {
+  #match(context: ExpressionContext): AwkExpr {
     let left = this.#comparison(context)
     while (this.#isAt('~', '!~')) {
       const isNegated = this.#tokens.next().text === '!~'
@@ -295,7 +295,7 @@ export class AwkParser {
     return left
   }
 
-  #comparison(context: ExpressionContext): Expr {
+  #comparison(context: ExpressionContext): AwkExpr {
     const left = this.#concatenation(context)
     const { is, text } = this.#tokens.current
     if (is !== 'operator' || !comparisons.has(text) || (text === '>' && context.isInPrint))
@@ -310,7 +310,7 @@ export class AwkParser {
   }
 
   /** Parses string concatenation, and reading from a command: `"date" | getline`. */
-  #concatenation(context: ExpressionContext, isRedirectionTarget = false): Expr {
+  #concatenation(context: ExpressionContext, isRedirectionTarget = false): AwkExpr {
     let left = this.#sum()
     for (;;) {
       if (!isRedirectionTarget && this.#isAt('|')) {
@@ -330,7 +330,7 @@ export class AwkParser {
     return is !== 'word' && is !== 'newline' && is !== 'end'
   }
 
-  #sum(): Expr {
+  #sum(): AwkExpr {
     let left = this.#product()
     while (this.#isAt('+', '-')) {
       const operator = this.#tokens.next().text as AwkBinaryOperator
@@ -339,7 +339,7 @@ export class AwkParser {
     return left
   }
 
-  #product(): Expr {
+  #product(): AwkExpr {
     let left = this.#unary()
     while (this.#isAt('*', '/', '%')) {
       const operator = this.#tokens.next().text as AwkBinaryOperator
@@ -348,7 +348,7 @@ export class AwkParser {
     return left
   }
 
-  #unary(): Expr {
+  #unary(): AwkExpr {
     for (const operator of ['!', '-', '+'] as const) {
       if (this.#accept(operator)) return { is: 'unary', operator, operand: this.#unary() }
     }
@@ -357,7 +357,7 @@ export class AwkParser {
     return { is: 'binary', operator: '^', left: base, right: this.#unary() }
   }
 
-  #postfix(): Expr {
+  #postfix(): AwkExpr {
     for (const [text, by] of [
       ['++', 1],
       ['--', -1],
@@ -374,7 +374,7 @@ export class AwkParser {
     return target
   }
 
-  #primary(): Expr {
+  #primary(): AwkExpr {
     const token = this.#tokens.current
     if (token.is === 'operator' && (token.text === '/' || token.text === '/=')) {
       return { is: 'regex', source: this.#tokens.regex() }
@@ -399,7 +399,7 @@ export class AwkParser {
   }
 
   /** Parses a field reference, a parenthesized list or `getline`. */
-  #otherPrimary(token: Token): Expr {
+  #otherPrimary(token: AwkToken): AwkExpr {
     if (token.text === '$' && token.is === 'operator') {
       const index = this.#isAt('-', '+', '!') ? this.#unary() : this.#fieldIndex()
       return { is: 'field', index }
@@ -421,7 +421,7 @@ export class AwkParser {
   }
 
   /** Parses the operand of `$`. `$i++` increments the field, and `$++i` increments the variable. */
-  #fieldIndex(): Expr {
+  #fieldIndex(): AwkExpr {
     return this.#isAt('++', '--') ? this.#postfix() : this.#primary()
   }
 
@@ -433,6 +433,6 @@ export class AwkParser {
   }
 }
 
-function isLValue(expression: Expr): expression is LValue {
+function isLValue(expression: AwkExpr): expression is LValue {
   return expression.is === 'name' || expression.is === 'element' || expression.is === 'field'
 }

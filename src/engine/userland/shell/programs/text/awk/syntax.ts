@@ -3,14 +3,14 @@
 /** An expression that can be assigned to: a variable, an array element or a field. */
 export type LValue =
   | { readonly is: 'name'; readonly name: string }
-  | { readonly is: 'element'; readonly array: string; readonly keys: readonly Expr[] }
-  | { readonly is: 'field'; readonly index: Expr }
+  | { readonly is: 'element'; readonly array: string; readonly keys: readonly AwkExpr[] }
+  | { readonly is: 'field'; readonly index: AwkExpr }
 
 export type AwkBinaryOperator =
   '+' | '-' | '*' | '/' | '%' | '^' | '<' | '<=' | '==' | '!=' | '>' | '>='
 
 /** An awk expression. `step` is `++` or `--`, `join` is concatenation, and `choice` is `?:`. */
-export type Expr =
+export type AwkExpr =
   | LValue
   | { readonly is: 'number'; readonly value: number }
   | { readonly is: 'string'; readonly value: string }
@@ -19,7 +19,7 @@ export type Expr =
       readonly is: 'assign'
       readonly target: LValue
       readonly operator: AwkBinaryOperator | undefined
-      readonly value: Expr
+      readonly value: AwkExpr
     }
   | {
       readonly is: 'step'
@@ -30,77 +30,77 @@ export type Expr =
   | {
       readonly is: 'binary'
       readonly operator: AwkBinaryOperator
-      readonly left: Expr
-      readonly right: Expr
+      readonly left: AwkExpr
+      readonly right: AwkExpr
     }
-  | { readonly is: 'join'; readonly left: Expr; readonly right: Expr }
-  | { readonly is: 'match'; readonly isNegated: boolean; readonly left: Expr; readonly right: Expr }
+  | { readonly is: 'join'; readonly left: AwkExpr; readonly right: AwkExpr }
+  | { readonly is: 'match'; readonly isNegated: boolean; readonly left: AwkExpr; readonly right: AwkExpr }
   | {
       readonly is: 'logic'
       readonly operator: '&&' | '||'
-      readonly left: Expr
-      readonly right: Expr
+      readonly left: AwkExpr
+      readonly right: AwkExpr
     }
-  | { readonly is: 'unary'; readonly operator: '+' | '-' | '!'; readonly operand: Expr }
-  | { readonly is: 'choice'; readonly test: Expr; readonly yes: Expr; readonly no: Expr }
-  | { readonly is: 'in'; readonly keys: readonly Expr[]; readonly array: string }
-  | { readonly is: 'call'; readonly name: string; readonly args: readonly Expr[] }
-  | { readonly is: 'builtin'; readonly name: string; readonly args: readonly Expr[] }
+  | { readonly is: 'unary'; readonly operator: '+' | '-' | '!'; readonly operand: AwkExpr }
+  | { readonly is: 'choice'; readonly test: AwkExpr; readonly yes: AwkExpr; readonly no: AwkExpr }
+  | { readonly is: 'in'; readonly keys: readonly AwkExpr[]; readonly array: string }
+  | { readonly is: 'call'; readonly name: string; readonly args: readonly AwkExpr[] }
+  | { readonly is: 'builtin'; readonly name: string; readonly args: readonly AwkExpr[] }
   | {
       readonly is: 'getline'
       readonly from: 'main' | 'file' | 'command'
-      readonly source: Expr | undefined
+      readonly source: AwkExpr | undefined
       readonly target: LValue | undefined
     }
   /** A parenthesized list, `(a, b)`. It is valid only before `in` and after `print` or `printf`. */
-  | { readonly is: 'group'; readonly items: readonly Expr[] }
+  | { readonly is: 'group'; readonly items: readonly AwkExpr[] }
 
 export interface Redirection {
   readonly to: '>' | '>>' | '|'
-  readonly target: Expr
+  readonly target: AwkExpr
 }
 
 /** An awk statement. `each` is `for (name in array)`. */
-export type Statement =
-  | { readonly is: 'block'; readonly body: readonly Statement[] }
-  | { readonly is: 'expression'; readonly expression: Expr }
+export type AwkStatement =
+  | { readonly is: 'block'; readonly body: readonly AwkStatement[] }
+  | { readonly is: 'expression'; readonly expression: AwkExpr }
   | {
       readonly is: 'print'
       readonly isFormatted: boolean
-      readonly items: readonly Expr[]
+      readonly items: readonly AwkExpr[]
       readonly redirection: Redirection | undefined
     }
-  | { readonly is: 'if'; readonly test: Expr; readonly yes: Statement; readonly no?: Statement }
-  | { readonly is: 'while'; readonly test: Expr; readonly body: Statement }
-  | { readonly is: 'do'; readonly test: Expr; readonly body: Statement }
+  | { readonly is: 'if'; readonly test: AwkExpr; readonly yes: AwkStatement; readonly no?: AwkStatement }
+  | { readonly is: 'while'; readonly test: AwkExpr; readonly body: AwkStatement }
+  | { readonly is: 'do'; readonly test: AwkExpr; readonly body: AwkStatement }
   | {
       readonly is: 'for'
-      readonly first: Statement | undefined
-      readonly test: Expr | undefined
-      readonly after: Statement | undefined
-      readonly body: Statement
+      readonly first: AwkStatement | undefined
+      readonly test: AwkExpr | undefined
+      readonly after: AwkStatement | undefined
+      readonly body: AwkStatement
     }
-  | { readonly is: 'each'; readonly name: string; readonly array: string; readonly body: Statement }
-  | { readonly is: 'delete'; readonly array: string; readonly keys: readonly Expr[] | undefined }
-  | { readonly is: 'exit' | 'return'; readonly value: Expr | undefined }
+  | { readonly is: 'each'; readonly name: string; readonly array: string; readonly body: AwkStatement }
+  | { readonly is: 'delete'; readonly array: string; readonly keys: readonly AwkExpr[] | undefined }
+  | { readonly is: 'exit' | 'return'; readonly value: AwkExpr | undefined }
   | { readonly is: 'next' | 'nextfile' | 'break' | 'continue' }
 
-export interface Rule {
+export interface AwkRule {
   /** The rule's pattern. An empty list matches every record, and two expressions form a range. */
-  readonly pattern: 'BEGIN' | 'END' | readonly Expr[]
+  readonly pattern: 'BEGIN' | 'END' | readonly AwkExpr[]
   /** The rule's action. Undefined means the default action, which prints the record. */
-  readonly action: Statement | undefined
+  readonly action: AwkStatement | undefined
 }
 
 /** A user-defined awk function. */
 export interface Routine {
   readonly name: string
   readonly parameters: readonly string[]
-  readonly body: Statement
+  readonly body: AwkStatement
 }
 
 export interface AwkProgram {
-  readonly rules: readonly Rule[]
+  readonly rules: readonly AwkRule[]
   readonly routines: readonly Routine[]
 }
 

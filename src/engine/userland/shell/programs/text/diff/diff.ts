@@ -10,12 +10,12 @@ import type { Options } from '../../../getopt'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { type Flags, parseProgramFlags } from '../flags'
+import { type ProgramFlags, parseProgramFlags } from '../flags'
 import { openQuietly } from '../inputs'
 import { parseSizeOption, reportInvalidNumber } from '../numbers'
 import { formatNormalDiff, formatSideBySideDiff } from './formats'
 
-const flags: Flags = {
+const flags: ProgramFlags = {
   short: 'abBdiL:NqrsS:tTU:wu',
   long: {
     unified: '::',

@@ -1,5 +1,5 @@
 import type { Bytes } from '../../../../../std/bytes'
-import { type Change, type FileLines, prefixLine } from '../../../../../std/diff'
+import { type DiffHunk, type FileLines, prefixLine } from '../../../../../std/diff'
 
 /** Formats a line range for diff's normal format: `3,5`, or `3` for a single line. */
 function formatRange([from, to]: readonly [number, number]): string {
@@ -11,7 +11,7 @@ function formatRange([from, to]: readonly [number, number]): string {
  * diff's normal format: a header such as `2c2`, then removed lines after `<` and added lines after
  * `>`.
  */
-export function formatNormalDiff(a: FileLines, b: FileLines, changes: readonly Change[]): Bytes {
+export function formatNormalDiff(a: FileLines, b: FileLines, changes: readonly DiffHunk[]): Bytes {
   return changes
     .map(({ first, second }) => {
       const kind = first[0] === first[1] ? 'a' : second[0] === second[1] ? 'd' : 'c'
@@ -29,7 +29,7 @@ export function formatNormalDiff(a: FileLines, b: FileLines, changes: readonly C
 export function formatSideBySideDiff(
   a: FileLines,
   b: FileLines,
-  changes: readonly Change[],
+  changes: readonly DiffHunk[],
   width: number,
 ): Bytes {
   const half = Math.floor((width - 3) / 2)

@@ -7,13 +7,13 @@ import { errorText } from '../../../../files/errno'
 import type { Options } from '../../../getopt'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
-import { type Flags, parseProgramFlags } from '../flags'
+import { type ProgramFlags, parseProgramFlags } from '../flags'
 import { LineReader, openQuietly } from '../inputs'
 import { parseSizeOption } from '../numbers'
 import { compileGlobs, filesToSearch } from './grep-files'
 import { type GrepSettings, grepLines } from './grep-lines'
 
-const flags: Flags = {
+const flags: ProgramFlags = {
   short: 'HhnlLoqvsrRiwxFEzA:B:C:m:e:f:c',
   long: { color: '::', colour: '::' },
   gnu: {

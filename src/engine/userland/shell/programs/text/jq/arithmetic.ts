@@ -6,15 +6,15 @@ import {
   isObject,
   JqError,
   type Json,
-  type JsonObject,
+  type JqObject,
 } from './json'
 import { withOrigin } from './origins'
 import { isJsonEqual } from './paths'
-import type { Operator } from './syntax'
+import type { JqOperator } from './syntax'
 
 const stringLengthMax = 1 << 28
 
-export function applyOperator(operator: Operator, a: Json, b: Json): Json {
+export function applyOperator(operator: JqOperator, a: Json, b: Json): Json {
   switch (operator) {
     case '==':
       return compareJson(a, b) === 0
@@ -82,7 +82,7 @@ function multiplyValues(a: Json, b: Json): Json {
 }
 
 /** Merges two objects recursively, as jq's `*` does. */
-function mergeDeep(a: JsonObject, b: JsonObject): JsonObject {
+function mergeDeep(a: JqObject, b: JqObject): JqObject {
   const all = new Map(a)
   for (const [key, value] of b) {
     const old = all.get(key)

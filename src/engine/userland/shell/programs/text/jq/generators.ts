@@ -6,13 +6,13 @@ import { descend, type EvalContext, type Guard, type Sink, type TrackedValue } f
 import type { Node } from './syntax'
 
 /** The operations of the jq interpreter that a generator calls. */
-export interface Evaluator {
+export interface JqEvaluator {
   readonly evaluate: (node: Node, context: EvalContext, emit: Sink) => void
   readonly schedule: (guard: Guard | undefined, step: () => void) => void
 }
 
 export function iterate(
-  evaluator: Evaluator,
+  evaluator: JqEvaluator,
   of: TrackedValue,
   guard: Guard | undefined,
   emit: Sink,
@@ -36,7 +36,7 @@ export function iterate(
 }
 
 export function interpolate(
-  evaluator: Evaluator,
+  evaluator: JqEvaluator,
   parts: readonly (string | Node)[],
   format: string,
   context: EvalContext,
@@ -59,7 +59,7 @@ export function interpolate(
 }
 
 export function buildObject(
-  evaluator: Evaluator,
+  evaluator: JqEvaluator,
   entries: readonly (readonly [Node, Node])[],
   context: EvalContext,
   emitValue: (value: Json) => void,
@@ -84,7 +84,7 @@ export function buildObject(
 }
 
 export function range(
-  evaluator: Evaluator,
+  evaluator: JqEvaluator,
   from: Json,
   end: Json,
   guard: Guard | undefined,

@@ -4,7 +4,7 @@ import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'
 import { applyOperator, negate } from './arithmetic'
 import { applyFormat, toJqString } from './formats'
-import { buildObject, type Evaluator, interpolate, iterate, range } from './generators'
+import { buildObject, type JqEvaluator, interpolate, iterate, range } from './generators'
 import { formatJson, isArray, isObject, isTrue, JqError, type Json } from './json'
 import { library } from './library'
 import { natives } from './natives'
@@ -17,11 +17,11 @@ import {
   type Guard,
   keysOf,
   rootPath,
-  type Scope,
+  type JqScope,
   type Sink,
   type TrackedValue,
 } from './scope'
-import type { Node, Pattern } from './syntax'
+import type { Node, JqPattern } from './syntax'
 
 /** The interpreter charges CPU time and memory after this many steps. */
 const stepsMax = 1_024
@@ -74,7 +74,7 @@ export class JqInterpreter {
    * proportion to its size.
    */
   #steps = 0
-  readonly #evaluator: Evaluator = {
+  readonly #evaluator: JqEvaluator = {
     evaluate: this.#evaluate.bind(this),
     schedule: this.#schedule.bind(this),
   }
@@ -95,7 +95,7 @@ export class JqInterpreter {
   ): Task<void> {
     this.#pending.length = 0
     this.#guards.length = 0
-    let scope: Scope | undefined
+    let scope: JqScope | undefined
     for (const [name, value] of variables) scope = { name: `$${name}`, value, next: scope }
     const results: Json[] = []
     const context: EvalContext = { at: { value: input }, scope, guard: undefined }
@@ -283,7 +283,7 @@ export class JqInterpreter {
         )
         return
       case 'label': {
-        const labelScope: Scope = { name: `*${node.name}`, mark: this.#pending.length, next: scope }
+        const labelScope: JqScope = { name: `*${node.name}`, mark: this.#pending.length, next: scope }
         this.#evaluate(node.body, { at, scope: labelScope, guard }, emit)
         return
       }
@@ -302,7 +302,7 @@ export class JqInterpreter {
     }
   }
 
-  #variable(name: string, scope: Scope | undefined): Json {
+  #variable(name: string, scope: JqScope | undefined): Json {
     const found = findBinding(scope, `$${name}`)
     if (found) return found.value as Json
     if (name === 'ENV') return new Map(this.#deps.process.variables)
@@ -367,7 +367,7 @@ export class JqInterpreter {
           }),
         ),
       )
-      const applyUpdate = (itemScope: Scope | undefined) => {
+      const applyUpdate = (itemScope: JqScope | undefined) => {
         const before = state ?? { value: null }
         state = undefined
         this.#evaluate(update, { at: before, scope: itemScope, guard }, (result) => {
@@ -388,7 +388,7 @@ export class JqInterpreter {
     let nullScope = scope
     for (const name of names) nullScope = { name, value: null, next: nullScope }
     const attempt = (i: number) => {
-      const pattern = node.patterns[i] as Pattern
+      const pattern = node.patterns[i] as JqPattern
       const isLast = i === node.patterns.length - 1
       const attemptGuard: Guard | undefined = isLast
         ? guard
@@ -420,7 +420,7 @@ export class JqInterpreter {
       this.#native(node, context, emit)
       return
     }
-    let bodyScope: Scope | undefined = found
+    let bodyScope: JqScope | undefined = found
     definition.parameters.forEach((parameter, i) => {
       const argument = { node: args[i] as Node, scope }
       bodyScope = { name: `${parameter}/0`, argument, next: bodyScope }

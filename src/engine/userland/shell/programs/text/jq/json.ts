@@ -6,8 +6,8 @@ import { formatNumber } from '../format'
  * A JSON object. It is a Map so that all keys keep their insertion order, including integer-like
  * keys.
  */
-export type JsonObject = ReadonlyMap<string, Json>
-export type Json = null | boolean | number | string | readonly Json[] | JsonObject
+export type JqObject = ReadonlyMap<string, Json>
+export type Json = null | boolean | number | string | readonly Json[] | JqObject
 
 /** A runtime error in a jq filter. `try` catches it and passes `value` to the handler. */
 export class JqError extends ProgramError {
@@ -25,16 +25,16 @@ export function isArray(value: Json): value is readonly Json[] {
   return Array.isArray(value)
 }
 
-export function isObject(value: Json): value is JsonObject {
+export function isObject(value: Json): value is JqObject {
   return value instanceof Map
 }
 
-export type JsonType = 'null' | 'boolean' | 'number' | 'string' | 'array' | 'object'
+export type JqType = 'null' | 'boolean' | 'number' | 'string' | 'array' | 'object'
 
-export function typeOf(value: Json): JsonType {
+export function typeOf(value: Json): JqType {
   if (value === null) return 'null'
   if (isArray(value)) return 'array'
-  return typeof value as Exclude<JsonType, 'null' | 'array'>
+  return typeof value as Exclude<JqType, 'null' | 'array'>
 }
 
 /** jq's truthiness: every value except `false` and `null` is true. */
@@ -62,7 +62,7 @@ function compareStrings(a: string, b: string): number {
   return a.length - b.length
 }
 
-export const sortedKeys = (value: JsonObject) => [...value.keys()].sort(compareStrings)
+export const sortedKeys = (value: JqObject) => [...value.keys()].sort(compareStrings)
 
 /** Compares values in jq's sort order: null, false, true, numbers, strings, arrays, objects. */
 export function compareJson(a: Json, b: Json, depth = 0): number {
@@ -79,7 +79,7 @@ export function compareJson(a: Json, b: Json, depth = 0): number {
     return a.length - other.length
   }
   if (!isObject(a)) return 0
-  const other = b as JsonObject
+  const other = b as JqObject
   const keys = sortedKeys(a)
   const order = compareJson(keys, sortedKeys(other), depth + 1)
   if (order !== 0) return order

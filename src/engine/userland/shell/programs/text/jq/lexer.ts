@@ -1,6 +1,6 @@
 import { JqCompileError } from './syntax'
 
-export interface Token {
+export interface JqToken {
   readonly is:
     | 'field'
     | 'name'
@@ -19,7 +19,7 @@ export interface Token {
    * For a string token: its literal parts, and between them the tokens of each `\(…)`
    * interpolation.
    */
-  readonly parts?: readonly (string | readonly Token[])[]
+  readonly parts?: readonly (string | readonly JqToken[])[]
 }
 
 const keywords = new Set(
@@ -60,7 +60,7 @@ export class JqLexer {
     this.#at = 0
   }
 
-  tokenize(): Token[] {
+  tokenize(): JqToken[] {
     const tokens = this.#scanUntil('')
     const { column = 0 } = tokens.at(-1) ?? {}
     tokens.push({ is: 'end', text: 'end of file', line: this.#line, column })
@@ -74,8 +74,8 @@ export class JqLexer {
     return found
   }
 
-  #scanUntil(close: string): Token[] {
-    const tokens: Token[] = []
+  #scanUntil(close: string): JqToken[] {
+    const tokens: JqToken[] = []
     /** The closing brackets that are still expected, innermost last. */
     const open: string[] = []
     for (;;) {
@@ -101,7 +101,7 @@ export class JqLexer {
     }
   }
 
-  #token(character: string): Token {
+  #token(character: string): JqToken {
     const line = this.#line
     const column = this.#at - this.#lineStart
     if (character === '"') return { ...this.#string(), line, column }
@@ -121,8 +121,8 @@ export class JqLexer {
     return { is: 'mark', text: 'INVALID_CHARACTER', line, column }
   }
 
-  #string(): Pick<Token, 'is' | 'text' | 'parts'> {
-    const parts: (string | readonly Token[])[] = []
+  #string(): Pick<JqToken, 'is' | 'text' | 'parts'> {
+    const parts: (string | readonly JqToken[])[] = []
     let text = ''
     this.#at++
     for (;;) {

@@ -1,7 +1,7 @@
 import { lazy } from '../../../../../std/lazy'
 import source from './builtin.jq?raw'
 import { parseDefinitions } from './parser'
-import type { Definition } from './syntax'
+import type { JqDefinition } from './syntax'
 
 /** The functions of `builtin.jq` by `name/arity`. They are parsed on first use. */
 const builtIns = lazy(
@@ -11,6 +11,6 @@ const builtIns = lazy(
 
 /** The builtins that are defined in jq itself, as its manual describes them. */
 export const library = {
-  get: (name: string): Definition | undefined => builtIns().get(name),
+  get: (name: string): JqDefinition | undefined => builtIns().get(name),
   names: (): readonly string[] => [...builtIns().keys()],
 }

@@ -1,13 +1,13 @@
 import { describeValue, type Json } from './json'
-import { JqLexer, type Token } from './lexer'
+import { JqLexer, type JqToken } from './lexer'
 import {
-  type Definition,
+  type JqDefinition,
   type FilterPosition,
   identity,
   JqCompileError,
   type Node,
-  type Operator,
-  type Pattern,
+  type JqOperator,
+  type JqPattern,
 } from './syntax'
 
 const comparisons = new Set(['==', '!=', '<', '<=', '>', '>='])
@@ -23,7 +23,7 @@ const call = (name: string, args: readonly Node[], token: FilterPosition): Node 
   token,
 })
 
-function variable({ text, line, column }: Token): Node {
+function variable({ text, line, column }: JqToken): Node {
   if (text !== '__loc__') return { is: 'variable', name: text, token: { line, column } }
   return value(
     new Map<string, Json>([
@@ -46,7 +46,7 @@ export function parseFilter(source: string): Node {
   return new Parser(new JqLexer(source).tokenize()).parseProgram()
 }
 
-export function parseDefinitions(source: string): Definition[] {
+export function parseDefinitions(source: string): JqDefinition[] {
   return new Parser(new JqLexer(source).tokenize()).definitions()
 }
 
@@ -54,11 +54,11 @@ export function parseDefinitions(source: string): Definition[] {
  * A recursive descent parser from jq tokens to a syntax tree. Upstream's grammar is in `parser.y`.
  */
 class Parser {
-  readonly #tokens: readonly Token[]
+  readonly #tokens: readonly JqToken[]
   #at = 0
   #depth: number
 
-  constructor(tokens: readonly Token[], depth = 0) {
+  constructor(tokens: readonly JqToken[], depth = 0) {
     this.#tokens = tokens
     this.#depth = depth
   }
@@ -72,14 +72,14 @@ class Parser {
     return node
   }
 
-  definitions(): Definition[] {
-    const all: Definition[] = []
+  definitions(): JqDefinition[] {
+    const all: JqDefinition[] = []
     while (this.#accept('def')) all.push(this.#definition())
     return all
   }
 
-  get #current(): Token {
-    return this.#tokens[this.#at] as Token
+  get #current(): JqToken {
+    return this.#tokens[this.#at] as JqToken
   }
 
   #fail(expected = ''): never {
@@ -116,15 +116,15 @@ class Parser {
     if (!this.#accept(text)) this.#fail()
   }
 
-  #next(): Token {
-    return this.#tokens[this.#at++] as Token
+  #next(): JqToken {
+    return this.#tokens[this.#at++] as JqToken
   }
 
-  #definition(): Definition {
+  #definition(): JqDefinition {
     const { is, text: name } = this.#next()
     if (is !== 'name' && is !== 'keyword') this.#fail()
     const parameters: string[] = []
-    const values: Token[] = []
+    const values: JqToken[] = []
     if (this.#accept('(')) {
       do {
         const token = this.#next()
@@ -140,7 +140,7 @@ class Parser {
     // A `$x` parameter is shorthand for a filter parameter `x` and a body that starts with `x as $x
     // |`.
     for (const token of values.reverse()) {
-      const patterns: Pattern[] = [{ is: 'variable', name: token.text }]
+      const patterns: JqPattern[] = [{ is: 'variable', name: token.text }]
       body = { is: 'bind', source: call(token.text, [], token), patterns, body }
     }
     return { name, parameters, body }
@@ -201,8 +201,8 @@ class Parser {
     const changed: Node =
       operator === '//'
         ? { is: 'else', left: identity, right: other }
-        : { is: 'binary', operator: operator as Operator, left: identity, right: other }
-    const patterns: Pattern[] = [{ is: 'variable', name }]
+        : { is: 'binary', operator: operator as JqOperator, left: identity, right: other }
+    const patterns: JqPattern[] = [{ is: 'variable', name }]
     return { is: 'bind', source: right, patterns, body: call('_modify', [left, changed], token) }
   }
 
@@ -225,13 +225,13 @@ class Parser {
     this.#at++
     const right = this.#sum()
     if (this.#current.is === 'mark' && comparisons.has(this.#current.text)) this.#fail()
-    return { is: 'binary', operator: text as Operator, left, right }
+    return { is: 'binary', operator: text as JqOperator, left, right }
   }
 
   #sum(): Node {
     let left = this.#product()
     while (this.#isAt('+', '-')) {
-      const operator = this.#next().text as Operator
+      const operator = this.#next().text as JqOperator
       left = { is: 'binary', operator, left, right: this.#product() }
     }
     return left
@@ -240,7 +240,7 @@ class Parser {
   #product(): Node {
     let left = this.#binding()
     while (this.#isAt('*', '/', '%')) {
-      const operator = this.#next().text as Operator
+      const operator = this.#next().text as JqOperator
       left = { is: 'binary', operator, left, right: this.#binding() }
     }
     return left
@@ -260,21 +260,21 @@ class Parser {
     return { is: 'bind', source: term, patterns, body: this.#pipe() }
   }
 
-  #pattern(): Pattern {
+  #pattern(): JqPattern {
     const { is, text } = this.#current
     if (is === 'variable') {
       this.#at++
       return { is: 'variable', name: text }
     }
     if (this.#accept('[')) {
-      const items: Pattern[] = []
+      const items: JqPattern[] = []
       do items.push(this.#pattern())
       while (this.#accept(','))
       this.#expect(']')
       return { is: 'array', items }
     }
     if (!this.#accept('{')) this.#fail(", expecting BINDING or '[' or '{'")
-    const entries: Extract<Pattern, { is: 'object' }>['entries'][number][] = []
+    const entries: Extract<JqPattern, { is: 'object' }>['entries'][number][] = []
     do {
       const variable = this.#current.is === 'variable' ? this.#next().text : undefined
       const key = variable === undefined ? this.#key() : value(variable)
@@ -339,7 +339,7 @@ class Parser {
     return { is: 'slice', of, from: key, to }
   }
 
-  #string({ parts = [] }: Token, format: string): Node {
+  #string({ parts = [] }: JqToken, format: string): Node {
     const all = parts.map((part) =>
       typeof part === 'string' ? part : new Parser(part, this.#depth).parseProgram(true),
     )
@@ -372,7 +372,7 @@ class Parser {
     }
   }
 
-  #call(token: Token): Node {
+  #call(token: JqToken): Node {
     const { text } = token
     if (text === 'break') {
       const { is, text: name } = this.#next()
@@ -391,7 +391,7 @@ class Parser {
     return call(text, args, token)
   }
 
-  #punctuationTerm({ text }: Token): Node {
+  #punctuationTerm({ text }: JqToken): Node {
     if (text === '.') {
       if (this.#current.is === 'string') {
         return { is: 'index', of: identity, key: this.#string(this.#next(), 'text') }
@@ -447,7 +447,7 @@ class Parser {
     return left
   }
 
-  #keyword(token: Token): Node {
+  #keyword(token: JqToken): Node {
     const { text, line } = token
     if (text === 'if') return this.#if(line)
     if (text === 'try') {

@@ -1,5 +1,5 @@
 // Reads, sets and deletes parts of a JSON value by key or path. Upstream has this in `jv_aux.c`.
-import { isArray, isObject, JqError, type Json, type JsonObject, typeOf } from './json'
+import { isArray, isObject, JqError, type Json, type JqObject, typeOf } from './json'
 import { withOrigin } from './origins'
 
 const indexMax = 1 << 24
@@ -55,7 +55,7 @@ const depthMax = 1_000
  * Resolves a slice key, `{"start": …, "end": …}`, to indexes. A missing bound defaults to the start
  * or end of the value.
  */
-function bounds(length: number, key: JsonObject): readonly [number, number] {
+function bounds(length: number, key: JqObject): readonly [number, number] {
   const [start = null, end = null] = [key.get('start'), key.get('end')]
   for (const bound of [start, end]) {
     if (bound !== null && typeof bound !== 'number') {
@@ -68,7 +68,7 @@ function bounds(length: number, key: JsonObject): readonly [number, number] {
   return [from, Math.max(from, to)]
 }
 
-function slice(value: readonly Json[] | string | null, key: JsonObject): Json {
+function slice(value: readonly Json[] | string | null, key: JqObject): Json {
   if (value === null) return null
   if (typeof value !== 'string') return value.slice(...bounds(value.length, key))
   const characters = [...value]

@@ -1,11 +1,11 @@
 // jq's destructuring patterns, as in `. as [$a, {b: $c}]`.
 import { isArray, JqError, type Json, typeOf } from './json'
 import { getKey } from './paths'
-import { findBinding, type Scope } from './scope'
-import type { Node, Pattern } from './syntax'
+import { findBinding, type JqScope } from './scope'
+import type { Node, JqPattern } from './syntax'
 
 /** Returns the variables that a destructuring pattern binds, each with its `$`. */
-export function patternVariables(pattern: Pattern): string[] {
+export function patternVariables(pattern: JqPattern): string[] {
   if (pattern.is === 'variable') return [`$${pattern.name}`]
   if (pattern.is === 'array') return pattern.items.flatMap(patternVariables)
   return pattern.entries.flatMap(({ variable, value }) => [
@@ -16,10 +16,10 @@ export function patternVariables(pattern: Pattern): string[] {
 
 /** Destructures `value`, and returns `scope` extended with the pattern's variables. */
 export function bindPattern(
-  pattern: Pattern,
+  pattern: JqPattern,
   value: Json,
-  scope: Scope | undefined,
-): Scope | undefined {
+  scope: JqScope | undefined,
+): JqScope | undefined {
   if (pattern.is === 'variable') return { name: `$${pattern.name}`, value, next: scope }
   let extended = scope
   if (pattern.is === 'array') {
@@ -43,7 +43,7 @@ export function bindPattern(
 }
 
 /** Evaluates a key in an object pattern. Only constants and variables are supported. */
-function evaluateKey(key: Node, scope: Scope | undefined): Json {
+function evaluateKey(key: Node, scope: JqScope | undefined): Json {
   if (key.is === 'value') return key.value
   if (key.is === 'variable') return findBinding(scope, `$${key.name}`)?.value ?? null
   throw new JqError('Object keys must be strings')

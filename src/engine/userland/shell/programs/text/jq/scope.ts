@@ -1,6 +1,6 @@
 // The evaluation context of a jq filter: its input, its variables and its error handler.
 import { formatJson, JqError, type Json } from './json'
-import type { Definition, Node } from './syntax'
+import type { JqDefinition, Node } from './syntax'
 
 /** The path from the input to a value, as a linked list that starts at the last key. */
 interface Path {
@@ -30,22 +30,22 @@ export function keysOf(path: Path): Json[] {
  * A jq filter's lexical scope, as a linked list of bindings with the innermost first. `name` is
  * `$name` for a variable, `name/arity` for a function and `*name` for a label.
  */
-export interface Scope {
+export interface JqScope {
   readonly name: string
   readonly value?: Json
   /**
    * The jq function that this binding defines. Its body is evaluated in a scope that includes the
    * binding, so it can recurse.
    */
-  readonly definition?: Definition
+  readonly definition?: JqDefinition
   /** A function argument, as a closure: the filter and the scope of the call site. */
-  readonly argument?: { readonly node: Node; readonly scope: Scope | undefined }
+  readonly argument?: { readonly node: Node; readonly scope: JqScope | undefined }
   /**
    * For a jq `label`, the depth of the interpreter's stack when the label was entered. `break`
    * unwinds to that depth.
    */
   readonly mark?: number
-  readonly next: Scope | undefined
+  readonly next: JqScope | undefined
 }
 
 /** A jq error handler, and the stack depth to unwind to before it is called. */
@@ -62,11 +62,11 @@ export type Sink = (result: TrackedValue) => void
 
 export interface EvalContext {
   readonly at: TrackedValue
-  readonly scope: Scope | undefined
+  readonly scope: JqScope | undefined
   readonly guard: Guard | undefined
 }
 
-export function findBinding(scope: Scope | undefined, name: string): Scope | undefined {
+export function findBinding(scope: JqScope | undefined, name: string): JqScope | undefined {
   let at = scope
   while (at && at.name !== name) at = at.next
   return at

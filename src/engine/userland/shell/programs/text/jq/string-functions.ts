@@ -2,7 +2,7 @@
 
 import { bytesOf, textOf } from '../../../../../std/bytes'
 import { BadExpression, Expression, type Match } from '../../../../../std/regex/expression'
-import { describeValue, isArray, JqError, type Json, type JsonObject, typeOf } from './json'
+import { describeValue, isArray, JqError, type Json, type JqObject, typeOf } from './json'
 
 /**
  * Returns the match objects of jq's `match`, or a boolean if `isTest` is true, like upstream's
@@ -64,7 +64,7 @@ function compileRegex(source: string, flags: string): Expression {
 /** Returns the length of a UTF-8 byte string in code points. */
 const lengthOf = (bytes: string) => bytes.replace(/[\x80-\xbf]/g, '').length
 
-function toMatchObject(bytes: string, match: Match, expression: Expression): JsonObject {
+function toMatchObject(bytes: string, match: Match, expression: Expression): JqObject {
   const groupEntries = (number: number): [string, Json][] => {
     const [start = -1, end = -1] = match.slice(number * 2)
     const isMatched = start >= 0 && end >= 0
@@ -116,7 +116,7 @@ export function applyReplacements(input: Json, edits: Json = [], which: Json = 0
   const characters = [...(input as string)]
   let text = ''
   let copied = 0
-  for (const edit of edits as readonly JsonObject[]) {
+  for (const edit of edits as readonly JqObject[]) {
     const replacement = (edit.get('put') as readonly Json[])[which as number]
     if (replacement === undefined) continue
     if (typeof replacement !== 'string')

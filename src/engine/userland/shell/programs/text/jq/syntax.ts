@@ -7,27 +7,27 @@ export interface FilterPosition {
   readonly column: number
 }
 
-export type Pattern =
+export type JqPattern =
   | { readonly is: 'variable'; readonly name: string }
-  | { readonly is: 'array'; readonly items: readonly Pattern[] }
+  | { readonly is: 'array'; readonly items: readonly JqPattern[] }
   | {
       readonly is: 'object'
       readonly entries: readonly {
         /** The variable that is also bound to the entry's value, in `{$name}` and `{$name: …}`. */
         readonly variable?: string
         readonly key: Node
-        readonly value?: Pattern
+        readonly value?: JqPattern
       }[]
     }
 
 /** A jq function definition, `def name(parameters): body;`. */
-export interface Definition {
+export interface JqDefinition {
   readonly name: string
   readonly parameters: readonly string[]
   readonly body: Node
 }
 
-export type Operator = '+' | '-' | '*' | '/' | '%' | '==' | '!=' | '<' | '<=' | '>' | '>='
+export type JqOperator = '+' | '-' | '*' | '/' | '%' | '==' | '!=' | '<' | '<=' | '>' | '>='
 
 /**
  * A jq filter, which produces zero or more results for an input. `each` is `.[]`, `else` is `//`,
@@ -59,7 +59,7 @@ export type Node =
     }
   | {
       readonly is: 'binary'
-      readonly operator: Operator
+      readonly operator: JqOperator
       readonly left: Node
       readonly right: Node
     }
@@ -69,7 +69,7 @@ export type Node =
   | {
       readonly is: 'reduce' | 'foreach'
       readonly source: Node
-      readonly pattern: Pattern
+      readonly pattern: JqPattern
       readonly first: Node
       readonly update: Node
       readonly extract: Node
@@ -77,7 +77,7 @@ export type Node =
   | {
       readonly is: 'bind'
       readonly source: Node
-      readonly patterns: readonly Pattern[]
+      readonly patterns: readonly JqPattern[]
       readonly body: Node
     }
   | {
@@ -86,7 +86,7 @@ export type Node =
       readonly body: Node
       readonly token: FilterPosition
     }
-  | { readonly is: 'define'; readonly definition: Definition; readonly body: Node }
+  | { readonly is: 'define'; readonly definition: JqDefinition; readonly body: Node }
   | {
       readonly is: 'call'
       readonly name: string

@@ -1,7 +1,7 @@
 // The parsed form of a sed script.
 import type { Expression } from '../../../../../std/regex/expression'
 
-export type Address =
+export type SedAddress =
   | { readonly is: 'line'; readonly line: number }
   | { readonly is: 'last' }
   /**
@@ -32,9 +32,9 @@ export interface Substitution {
   readonly file: string | undefined
 }
 
-export interface Command {
-  readonly first: Address | undefined
-  readonly second: Address | undefined
+export interface SedCommand {
+  readonly first: SedAddress | undefined
+  readonly second: SedAddress | undefined
   readonly isNegated: boolean
   readonly name: string
   /**

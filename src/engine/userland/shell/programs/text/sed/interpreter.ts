@@ -4,7 +4,7 @@ import type { Expression } from '../../../../../std/regex/expression'
 import type { Process } from '../../../process'
 import { LineReader, openQuietly } from '../inputs'
 import type { MemoryTracker } from '../memory'
-import type { Address, Command, Substitution } from './command'
+import type { SedAddress, SedCommand, Substitution } from './command'
 import type { SedInput } from './input'
 import { formatEscapedLine, type SedOutput, type SedOutputFiles } from './output'
 import { substitute } from './substitute'
@@ -27,7 +27,7 @@ type Next = number | 'cycle' | 'restart' | 'end'
  */
 export class SedInterpreter {
   readonly #process: Process
-  readonly #commands: readonly Command[]
+  readonly #commands: readonly SedCommand[]
   readonly #settings: SedSettings
   readonly #files: SedOutputFiles
   readonly #memory: MemoryTracker
@@ -55,7 +55,7 @@ export class SedInterpreter {
 
   constructor(
     process: Process,
-    commands: readonly Command[],
+    commands: readonly SedCommand[],
     {
       settings,
       files,
@@ -105,7 +105,7 @@ export class SedInterpreter {
   }
 
   *#step(index: number): Task<Next> {
-    const command = this.#commands[index] as Command
+    const command = this.#commands[index] as SedCommand
     const isSelected = (yield* this.#matchesAddresses(index, command)) !== command.isNegated
     if (!isSelected) return command.name === '{' ? command.target : index + 1
     switch (command.name) {
@@ -157,7 +157,7 @@ export class SedInterpreter {
     return at + 1
   }
 
-  *#runSimpleCommand(command: Command): Task<void> {
+  *#runSimpleCommand(command: SedCommand): Task<void> {
     const { name, text } = command
     const output = this.#output
     switch (name) {
@@ -266,7 +266,7 @@ export class SedInterpreter {
     }
   }
 
-  *#matchesAddresses(index: number, { first, second }: Command): Task<boolean> {
+  *#matchesAddresses(index: number, { first, second }: SedCommand): Task<boolean> {
     if (!first) return true
     if (!second) return yield* this.#matchesAddress(first)
     const end = this.#rangeEnds[index] as number
@@ -287,7 +287,7 @@ export class SedInterpreter {
     return true
   }
 
-  *#matchesAddress(address: Address): Task<boolean> {
+  *#matchesAddress(address: SedAddress): Task<boolean> {
     switch (address.is) {
       case 'line':
         return this.#lineNumber === address.line
@@ -321,7 +321,7 @@ function* noop(): Task<void> {}
  * Returns the last line of a range that starts at line `start`. Infinity if the second address is a
  * regex or `$`.
  */
-function rangeEnd(second: Address, start: number): number {
+function rangeEnd(second: SedAddress, start: number): number {
   if (second.is === 'line') return second.line
   if (second.is === 'lines after') return start + second.lines
   if (second.is === 'step')

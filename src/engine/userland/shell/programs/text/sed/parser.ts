@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../../../std/bytes'
 import { BadExpression, Expression } from '../../../../../std/regex/expression'
-import type { Address, Command, ReplacementPiece, Substitution } from './command'
+import type { SedAddress, SedCommand, ReplacementPiece, Substitution } from './command'
 
 /**
  * A syntax error in a sed script, in GNU's and busybox's wording. `offset` is its position in the
@@ -27,8 +27,8 @@ export class SedParser {
   readonly #isExtended: boolean
   readonly #isGnu: boolean
   #at = 0
-  readonly #commands: Command[] = []
-  readonly #openBlocks: Command[] = []
+  readonly #commands: SedCommand[] = []
+  readonly #openBlocks: SedCommand[] = []
 
   constructor(source: string, { isExtended, isGnu }: { isExtended: boolean; isGnu: boolean }) {
     this.#source = source
@@ -36,7 +36,7 @@ export class SedParser {
     this.#isGnu = isGnu
   }
 
-  parse(): Command[] {
+  parse(): SedCommand[] {
     for (;;) {
       this.#consume(/[\s;]*/y)
       if (this.#at >= this.#source.length) break
@@ -84,7 +84,7 @@ export class SedParser {
       this.#fail('invalid usage of +N or ~N as first address', 'unsupported command +')
     }
     this.#consume(/[ \t]*/y)
-    let second: Address | undefined
+    let second: SedAddress | undefined
     if (first && this.#source[this.#at] === ',') {
       this.#at++
       this.#consume(/[ \t]*/y)
@@ -106,7 +106,7 @@ export class SedParser {
     if (command) this.#commands.push(command)
   }
 
-  #address(): Address | undefined {
+  #address(): SedAddress | undefined {
     const number = this.#consume(/\d+/y)
     if (number !== '') {
       const step = this.#isGnu ? this.#consume(/[ \t]*~[ \t]*\d*/y) : ''
@@ -184,7 +184,7 @@ export class SedParser {
    * Parses the arguments after a command's name. Returns undefined for `#` and `}`, which add no
    * command.
    */
-  #arguments(command: Command): Command | undefined {
+  #arguments(command: SedCommand): SedCommand | undefined {
     const { name } = command
     switch (name) {
       case '#':

@@ -5,17 +5,17 @@ import { errorText } from '../../../../files/errno'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
-import { type Flags, parseProgramFlags } from '../flags'
+import { type ProgramFlags, parseProgramFlags } from '../flags'
 import { openQuietly } from '../inputs'
 import { withMemoryTracker } from '../memory'
-import type { Command } from './command'
+import type { SedCommand } from './command'
 import { replaceFile } from './in-place'
 import { SedInput } from './input'
 import { SedInterpreter } from './interpreter'
 import { SedOutput, SedOutputFiles } from './output'
 import { SedParser, SedSyntaxError } from './parser'
 
-const flags: Flags = {
+const flags: ProgramFlags = {
   short: 'ne:f:rEi::',
   long: {
     quiet: 'n',
@@ -112,7 +112,7 @@ function* parseScripts(
   process: Process,
   scripts: readonly Script[],
   isExtended: boolean,
-): Task<readonly Command[] | number> {
+): Task<readonly SedCommand[] | number> {
   const isGnu = process.style === 'gnu'
   const source = scripts.map(({ text }) => text).join('\n')
   try {

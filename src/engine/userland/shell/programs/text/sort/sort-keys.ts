@@ -77,18 +77,18 @@ function fieldEnd(line: Bytes, field: number, separator: string | undefined): nu
   }
 }
 
-export type Compare = (a: Bytes, b: Bytes) => number
+export type LineComparator = (a: Bytes, b: Bytes) => number
 
-const byBytes: Compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0)
+const byBytes: LineComparator = (a, b) => (a < b ? -1 : a > b ? 1 : 0)
 
 /** Returns the comparator for a sort key's flags, such as `n` or `r`. */
-export function comparatorFor(flags: string): Compare {
+export function comparatorFor(flags: string): LineComparator {
   const compare = ascendingComparator(flags)
   return flags.includes('r') ? (a, b) => compare(b, a) : compare
 }
 
-function ascendingComparator(flags: string): Compare {
-  const numeric = (valueIn: (text: Bytes) => number): Compare => {
+function ascendingComparator(flags: string): LineComparator {
+  const numeric = (valueIn: (text: Bytes) => number): LineComparator => {
     return (a, b) => {
       const [one, other] = [valueIn(a), valueIn(b)]
       return one < other ? -1 : one > other ? 1 : 0
@@ -137,7 +137,7 @@ function humanSizeOf(text: Bytes): number {
  * Compares strings for `sort -V`, as Debian compares versions: digits numerically, `~` before
  * everything, and letters before other characters.
  */
-const byVersion: Compare = (a, b) => {
+const byVersion: LineComparator = (a, b) => {
   let [i, j] = [0, 0]
   const weight = (byte: string | undefined) => {
     if (byte === undefined || /\d/.test(byte)) return 0

@@ -7,7 +7,7 @@ import type { Process } from '../../../process'
 import { parseProgramFlags } from '../flags'
 import { LineReader, openInput } from '../inputs'
 import { type MemoryTracker, withMemoryTracker } from '../memory'
-import { type Compare, comparatorFor, extractKey, parseSortKey, type SortKey } from './sort-keys'
+import { type LineComparator, comparatorFor, extractKey, parseSortKey, type SortKey } from './sort-keys'
 
 const rules = {
   short: 'nrugMcszbdfiho:k:t:T:S:V',
@@ -101,12 +101,12 @@ function* readLines(
 }
 
 interface Comparators {
-  readonly byKeys: Compare
+  readonly byKeys: LineComparator
   /**
    * Compares by keys and then, unless `-s` or `-u` is set, breaks ties by comparing the whole
    * lines.
    */
-  readonly withTieBreak: Compare
+  readonly withTieBreak: LineComparator
 }
 
 /** Builds the comparators from sort's options. Returns undefined after printing an error. */
@@ -141,7 +141,7 @@ function* buildComparators(process: Process, options: Options): Task<Comparators
   if (keys.length === 0) keys.push({ ...wholeLine, flags: global })
   const parts = keys.map((key) => ({ key, compare: comparatorFor(key.flags) }))
   const isPlain = keys[0]?.from === wholeLine.from && !global.includes('b')
-  const byKeys: Compare = (a, b) => {
+  const byKeys: LineComparator = (a, b) => {
     for (const { key, compare } of parts) {
       const difference = isPlain
         ? compare(a, b)
@@ -169,7 +169,7 @@ function describeInvalidKey(text: string): string {
 }
 
 /** Returns a comparator for `sort -R`: a random order in which identical lines stay together. */
-function randomComparator(process: Process, lines: readonly Bytes[], byKeys: Compare): Compare {
+function randomComparator(process: Process, lines: readonly Bytes[], byKeys: LineComparator): LineComparator {
   const ranks = new Map<Bytes, number>()
   for (const line of lines) {
     if (!ranks.has(line)) ranks.set(line, process.computer.random(1 << 30))
@@ -178,7 +178,7 @@ function randomComparator(process: Process, lines: readonly Bytes[], byKeys: Com
 }
 
 /** Implements `sort -c`: checks whether the input is already sorted, and returns the exit code. */
-function* checkSorted(process: Process, options: Options, compare: Compare): Task<number> {
+function* checkSorted(process: Process, options: Options, compare: LineComparator): Task<number> {
   const [name = '-', extra] = options.operands
   if (extra !== undefined && process.style === 'gnu') {
     yield* process.reportError(`extra operand '${extra}' not allowed with -c`)

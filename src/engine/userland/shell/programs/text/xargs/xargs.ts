@@ -5,14 +5,14 @@ import { startChild } from '../../../child'
 import type { Options } from '../../../getopt'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
-import type { RunningProcess } from '../../../running-process'
+import type { UnixProcess } from '../../../running-process'
 import { noInput } from '../../../streams'
-import { type Flags, parseProgramFlags } from '../flags'
+import { type ProgramFlags, parseProgramFlags } from '../flags'
 import { cannotOpen, openInput } from '../inputs'
 import { parseSizeOption } from '../numbers'
 import { UnmatchedQuote, XargsItemReader } from './xargs-items'
 
-const flags: Flags = {
+const flags: ProgramFlags = {
   short: '+a:e::i::n:prs:tx0E:I:P:',
   long: { 'no-run-if-empty': 'r' },
   gnu: {
@@ -146,7 +146,7 @@ class CommandRunner {
   readonly #process: Process
   readonly #processesMax: number
   readonly #isVerbose: boolean
-  #running: { readonly child: RunningProcess; readonly name: string }[] = []
+  #running: { readonly child: UnixProcess; readonly name: string }[] = []
   #code = 0
   shouldContinue = true
 

@@ -19,7 +19,7 @@ import {
 import { refusedGap } from '../../../../../std/gap'
 import { groupBy } from '../../../../../std/group-by'
 import { parseYamlDocuments } from '../../../../../std/yaml-text'
-import { isArray, isObject, JqError, type Json, type JsonObject, jqRefusal } from '../jq/json'
+import { isArray, isObject, JqError, type Json, type JqObject, jqRefusal } from '../jq/json'
 import { originOf } from '../jq/origins'
 
 /** This schema leaves every scalar a string, so that `0644` and `1.10` keep their spelling. */
@@ -130,7 +130,7 @@ export class YqDocument {
     return Object.assign(node, { anchor, comment, commentBefore })
   }
 
-  #buildMap(value: JsonObject, old: readonly Pair[]): YAMLMap {
+  #buildMap(value: JqObject, old: readonly Pair[]): YAMLMap {
     const pairs = new Map(old.map((pair) => [String(pair.key), pair]))
     const items = [...value].map(([key, item]) => {
       const pair = pairs.get(key)

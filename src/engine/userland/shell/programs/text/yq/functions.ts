@@ -1,5 +1,5 @@
 import { parseDefinitions } from '../jq/parser'
-import type { Definition } from '../jq/syntax'
+import type { JqDefinition } from '../jq/syntax'
 import source from './functions.jq?raw'
 
 /** The functions that yq has in common with jq, as `name/arity`. */
@@ -9,4 +9,4 @@ export const jqFunctions: ReadonlySet<string> = new Set(
 )
 
 /** yq's own functions and operators, written in jq. The prefix keeps jq's functions visible. */
-export const definitions: readonly Definition[] = parseDefinitions(source)
+export const definitions: readonly JqDefinition[] = parseDefinitions(source)

@@ -1,8 +1,8 @@
 // Parses a yq expression into jq's syntax tree. The tokens are nearly jq's, but the grammar isn't.
 import { refusedGap } from '../../../../../std/gap'
 import { JqError, type Json, jqRefusal } from '../jq/json'
-import { JqLexer, type Token } from '../jq/lexer'
-import { identity, type Node, type Operator } from '../jq/syntax'
+import { JqLexer, type JqToken } from '../jq/lexer'
+import { identity, type Node, type JqOperator } from '../jq/syntax'
 import { definitions, jqFunctions } from './functions'
 
 /** The functions whose argument is a literal name, such as `env(HOME)`. They run while parsing. */
@@ -69,15 +69,15 @@ function operation(operator: string, left: Node, right: Node): Node {
       return bind(right, '', operation('|=', left, update))
     }
     default:
-      return { is: 'binary', operator: operator as Operator, left, right }
+      return { is: 'binary', operator: operator as JqOperator, left, right }
   }
 }
 
 class Parser {
-  readonly #tokens: Token[]
+  readonly #tokens: JqToken[]
   readonly #loaders: Loaders
 
-  constructor(tokens: readonly Token[], loaders: Loaders) {
+  constructor(tokens: readonly JqToken[], loaders: Loaders) {
     this.#tokens = [...tokens]
     this.#loaders = loaders
   }
@@ -87,11 +87,11 @@ class Parser {
     return this.#current.is === 'end' ? node : this.#fail()
   }
 
-  get #current(): Token {
-    return this.#tokens[0] as Token
+  get #current(): JqToken {
+    return this.#tokens[0] as JqToken
   }
 
-  #fail({ is, text, line, column }: Token = this.#current): never {
+  #fail({ is, text, line, column }: JqToken = this.#current): never {
     if (is === 'end') throw new JqError('bad expression, please check expression syntax')
     throw jqRefusal(
       refusedGap(
@@ -102,8 +102,8 @@ class Parser {
     )
   }
 
-  #next(): Token {
-    return this.#current.is === 'end' ? this.#fail() : (this.#tokens.shift() as Token)
+  #next(): JqToken {
+    return this.#current.is === 'end' ? this.#fail() : (this.#tokens.shift() as JqToken)
   }
 
   #accept(mark: string): boolean {
@@ -178,7 +178,7 @@ class Parser {
     return this.#before(end, items)
   }
 
-  #call(first: Token): Node {
+  #call(first: JqToken): Node {
     const name = first.is === 'format' ? `_${first.text}` : first.text
     if (/^(true|false|null)$/.test(name)) return constant(JSON.parse(name))
     const load = this.#loaders.get(name)
