@@ -80,7 +80,10 @@ function reportScripts(): void {
 }
 
 /** Fails if a script runs, or if the server at `outside` gets a connection. */
-async function expectIsolation(tab: BrowserTab, act: (outside: string) => Promise<void>): Promise<void> {
+async function expectIsolation(
+  tab: BrowserTab,
+  act: (outside: string) => Promise<void>,
+): Promise<void> {
   let connectionCount = 0
   const server = http.createServer((_, response) => response.end())
   server.on('connection', () => connectionCount++)

@@ -131,7 +131,11 @@ async function clickThrough(page: Page, place: string, steps: readonly Step[], o
   }
 }
 
-export async function playExample(screens: Screens, { id, file }: ExampleSource, onSlide?: OnSlide) {
+export async function playExample(
+  screens: Screens,
+  { id, file }: ExampleSource,
+  onSlide?: OnSlide,
+) {
   const { projector, player } = screens
   const parsed = parseLesson(fs.readFileSync(file, 'utf8'))
   if (!parsed.ok) throw new Error(parsed.problems[0]?.message)

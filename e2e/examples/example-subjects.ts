@@ -20,7 +20,10 @@ const storedObjects = (page: Page, kind: string) =>
   page.evaluate((one) => window.callLab('objects', [one]), kind)
 
 /** An object has a card, or else a close-up is about it. */
-async function objectSubjects(page: Page, target: ObjectsTarget): Promise<readonly ExpectedElement[]> {
+async function objectSubjects(
+  page: Page,
+  target: ObjectsTarget,
+): Promise<readonly ExpectedElement[]> {
   const definitions = resolveResource(target.resource)
     ? []
     : await storedObjects(page, 'CustomResourceDefinition')
@@ -45,7 +48,10 @@ async function objectSubjects(page: Page, target: ObjectsTarget): Promise<readon
 const hasVisitors = ({ traffic }: LabState) => traffic !== undefined
 
 /** Returns what a target names at this moment. Empty if that doesn't exist yet, or any more. */
-export async function subjectsOf(page: Page, target: StageTarget): Promise<readonly ExpectedElement[]> {
+export async function subjectsOf(
+  page: Page,
+  target: StageTarget,
+): Promise<readonly ExpectedElement[]> {
   const labState = () => page.evaluate(() => window.callLab('state'))
   switch (target.type) {
     case 'objects':

@@ -8,7 +8,7 @@
  * | `bottom-bar`, `api` | the bar below the stage; in it, `data-state`: `starting`, `answering`, `silent`; `data-tone`: `calm`, `starting`, `degraded`, `silent` |
  * | `narrator` | the one line, whose message has its own test id: `caption`, `result`, `unanswered`, `wait`, `status`, `notice`, `welcome`, `remedies`, `drain`, `outage`, `apply-failure`, `manifest-differs`, `keeping-warning`, …; `more-messages` opens `message-list` |
  * | `explain`, `show-details` | the narrator's Explain; opens the side panel on the selection |
- * | `graph` | `data-stale`: `true` while the API is silent; `data-level`: `overview`, `cards`, `detail`; `data-beat`: during a beat, the component that decided, whose label is `beat-label` |
+ * | `graph` | `data-stale`: `true` while the API is silent; `data-level`: `overview`, `cards`, `detail`; `data-beat`: during an auto-pause, the component that decided, whose label is `beat-label` |
  * | `overview` | the canvas that, at zoom level `overview`, replaces the `machine`, `pod` and `service` elements: `data-machines`, `data-pods` (counts), `data-current` (id of the item that the arrow keys have reached; the label is its name) |
  * | `stack`, `stack-list` | one owner's pods, collapsed into a count: `data-name`, `data-count`, `data-state` (the worst); the list that it opens. Its pods have no `pod` element |
  * | `split-line`, `split-votes` | the dividing line of a network split; the etcd votes of the left and the right side: `data-can-write` |

@@ -7,9 +7,9 @@ import type { RequestInfo } from '../api/machinery/request-info'
 import { controllerOf, type KubeObject, keyOf } from '../api/object'
 import type { RequestTrace } from '../api/request-trace'
 import {
-  type EventCause,
   type CauseRecord,
   type CauseStep,
+  type EventCause,
   leadershipKey,
   type StepActor,
   type StepKey,

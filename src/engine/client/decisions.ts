@@ -3,9 +3,9 @@
 // which also works for a new leader that never received the event.
 import type { KubeObject } from '../api/object'
 import {
-  type EventCause,
   type CauseRecord,
   type CauseStep,
+  type EventCause,
   mergeCauses,
   type StepObject,
   unknownCause,

@@ -136,7 +136,10 @@ export const nameOf = (ref: ResourceRef, name: string) => `${fullKind(ref)}/${na
  * Returns the resources of a category such as `all`, in their preferred versions and sorted by
  * group.
  */
-export function inCategory(all: readonly ResourceVersionInfo[], category: string): readonly ResourceVersionInfo[] {
+export function inCategory(
+  all: readonly ResourceVersionInfo[],
+  category: string,
+): readonly ResourceVersionInfo[] {
   const found = all.filter(
     ({ categories, isPreferred }) => isPreferred && categories.includes(category),
   )

@@ -46,7 +46,7 @@ export interface MachineHttp {
     payload: { readonly http: MachineHttpRequest },
     timeout: Micros,
   ): Future<MachineHttpResponse>
-  readonly mirror: {
+  readonly readOnly: {
     /**
      * Sends a read-only request to an IP address, without changing the run. Undefined if the server
      * can only respond in the run.

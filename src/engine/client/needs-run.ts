@@ -3,7 +3,7 @@ import { failure } from '../api/machinery/status'
 import type { ApiResponse } from './request'
 
 /**
- * The mirror's response to a read-only request that has to call a webhook. The host doesn't pass it
+ * The read-only loop's response to a read-only request that has to call a webhook. The host doesn't pass it
  * on, but sends the request again with `isInput`.
  */
 export const needsRunStatus: Status = failure(

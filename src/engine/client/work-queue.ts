@@ -1,4 +1,4 @@
-import { type EventCause, type CauseRecord, mergeCauses, unknownCause } from '../sim/causes'
+import { type CauseRecord, type EventCause, mergeCauses, unknownCause } from '../sim/causes'
 import type { Clock, ProcessEnv } from '../sim/process'
 import { Future, type Task } from '../sim/task'
 import { type Micros, micros, millis, seconds } from '../sim/time'

@@ -1,4 +1,4 @@
-import type { LabCommand, DockerfileNote } from '../lab/commands/commands'
+import type { DockerfileNote, LabCommand } from '../lab/commands/commands'
 import { type ContextFile, registryPlace } from '../lab/commands/docker'
 import { buildImage } from '../node/runtime/build/build-image'
 import { digestOf, parseImageName } from '../node/runtime/images/image-name'

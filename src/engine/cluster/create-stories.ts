@@ -1,4 +1,4 @@
-import { Auto, type AutoSources } from '../explain/beats/auto'
+import { Auto, type AutoSources } from '../explain/auto/auto'
 import type { Results } from '../explain/results/results'
 import { Stories } from '../explain/stories/stories'
 import type { Topology } from '../explain/stories/topology'

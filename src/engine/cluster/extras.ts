@@ -78,7 +78,7 @@ export const extras = {
   adviceOnMachine,
   machinePrograms,
   systemProcesses,
-  // The diagnosis, the sentences of the captions, Follow and Why, and Auto's beats.
+  // The diagnosis, the sentences of the captions, Follow and Why, and Auto's auto-pauses.
   Diagnoser,
   adviceOf,
   podFacts,

@@ -13,10 +13,10 @@ import { type HostServer, hostServerName } from '../userland/net/host-server'
 import type {
   HttpRequest,
   HttpResponse,
+  IpProtocol,
   NetworkResult,
   PortService,
   Socket,
-  IpProtocol,
 } from '../userland/net/network'
 
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/

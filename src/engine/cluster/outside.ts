@@ -27,7 +27,7 @@ const requestTimeout = seconds(70)
 
 /**
  * The API client on the user's computer, through which the page and an external kubectl send
- * requests. Read-only requests run in the mirror, and all others become part of the run.
+ * requests. Read-only requests run in the read-only loop, and all others become part of the run.
  */
 export class Outside implements MachineProcess {
   readonly env: ProcessEnv
@@ -47,7 +47,7 @@ export class Outside implements MachineProcess {
     }
     this.#options = options
     this.#inputClient = new ApiClient(env, options)
-    this.#readOnlyClient = new ApiClient(env.mirror, options)
+    this.#readOnlyClient = new ApiClient(env.readOnly, options)
   }
 
   start(): void {
@@ -55,7 +55,7 @@ export class Outside implements MachineProcess {
   }
 
   send<T>(request: ApiRequest): Future<ApiResponse<T>> {
-    if (isReadOnly(request)) return this.env.mirror.spawn(this.#readOnlyClient.send<T>(request))
+    if (isReadOnly(request)) return this.env.readOnly.spawn(this.#readOnlyClient.send<T>(request))
     const isOwn = request.userAgent === ownUserAgent
     const client = isOwn
       ? new ApiClient(this.env, { ...this.#options, actor: 'kubarium' })

@@ -3,8 +3,8 @@ import type { Lease } from '../api/generated/coordination-v1'
 import { semanticEqual } from '../api/machinery/semantic-equal'
 import type { KubeObject } from '../api/object'
 import {
-  type RequestCaller,
   type Commit,
+  type RequestCaller,
   type RequestCause,
   stepObject,
   type Write,

@@ -6,7 +6,7 @@ import type { Runnable } from './runnable'
 import type { Owner, SimEvent } from './simulation'
 import type { KernelTime, Micros } from './time'
 
-/** One end of a network link: a machine, or its counterpart in the mirror. */
+/** One end of a network link: a machine, or its counterpart in the read-only loop. */
 export interface LinkEndpoint {
   readonly id: string
   readonly ip: string
@@ -35,7 +35,7 @@ export interface LinkEndpoint {
 
 /**
  * The clock, event queue and links that the network code runs on: either the simulation itself or
- * the mirror, its separate loop for read-only requests.
+ * the read-only loop, its separate loop for read-only requests.
  */
 export interface EventLoop {
   readonly now: Micros

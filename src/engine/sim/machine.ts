@@ -2,11 +2,11 @@ import { assert } from '../std/assert'
 import { VirtualDisk } from './disk'
 import { Link } from './link'
 import type { LinkEndpoint } from './link-endpoint'
-import { MirrorMachine } from './mirror-machine'
 import { NetworkCard } from './network-card'
 import type { MachineHost, NoteListener, ProcessFactory, ProcessHandle } from './process'
 import { type ShutdownInhibitor, shutdownInhibitorName } from './process'
 import type { Random } from './random'
+import { ReadOnlyMachine } from './read-only-machine'
 import { Callback } from './runnable'
 import { RunningProcess } from './running-process'
 import type { Owner, SimEvent, Simulation } from './simulation'
@@ -61,8 +61,8 @@ export class Machine implements LinkEndpoint {
   readonly sim: Simulation
   readonly disk: VirtualDisk
   readonly card: NetworkCard
-  /** This machine's counterpart in the mirror, the event loop that serves read-only requests. */
-  readonly mirrorMachine: MirrorMachine
+  /** This machine's counterpart in the read-only loop, the event loop that serves read-only requests. */
+  readonly readOnlyMachine: ReadOnlyMachine
   readonly digest = new TraceDigest()
   /** The random stream that times this machine's keepalive pings. */
   readonly pingRandom: Random
@@ -109,7 +109,7 @@ export class Machine implements LinkEndpoint {
       after: (delay, action) => void sim.schedule(this, this.bootOwner, delay, 'disk.io', action),
     })
     this.card = new NetworkCard(sim, this)
-    this.mirrorMachine = new MirrorMachine(this)
+    this.readOnlyMachine = new ReadOnlyMachine(this)
   }
 
   /**
@@ -153,7 +153,7 @@ export class Machine implements LinkEndpoint {
    */
   probeStreamsTo(machine: Machine): void {
     this.card.probeStreamsTo(machine)
-    this.mirrorMachine.card.probeStreamsTo(machine.mirrorMachine)
+    this.readOnlyMachine.card.probeStreamsTo(machine.readOnlyMachine)
   }
 
   /** Boots the machine. `extraDelay` is added to its normal boot time. */
@@ -259,7 +259,7 @@ export class Machine implements LinkEndpoint {
     this.#services.clear()
     this.kernelState = new Map()
     this.card.losePower()
-    this.mirrorMachine.card.losePower()
+    this.readOnlyMachine.card.losePower()
     this.disk.losePower()
     this.#setPower('off')
     const { powerLost } = this

@@ -60,7 +60,7 @@ export class ModuleLoader {
     return loaded
   }
 
-  /** Resolves as soon as the host has the module. Only the mirror may wait for that. */
+  /** Resolves as soon as the host has the module. Only the read-only loop may wait for that. */
   import<T>(module: LazyModule<T>): Future<T> {
     const imported = new Future<T>()
     if (module.exports) {

@@ -104,17 +104,17 @@ export interface ProcessEnv {
    */
   onUncaught(handler: (error: unknown) => void): void
   /**
-   * This process's environment in the mirror, for serving read-only requests. Nothing done through
+   * This process's environment in the read-only loop, for serving read-only requests. Nothing done through
    * it is part of the run, and the run must not depend on it. Created lazily.
    */
-  readonly mirror: MirrorEnv
+  readonly readOnly: ReadOnlyEnv
 }
 
 /**
- * A process's environment in the mirror, where messages have no latency and random numbers come
+ * A process's environment in the read-only loop, where messages have no latency and random numbers come
  * from a separate stream.
  */
-export interface MirrorEnv extends ProcessEnv {
+export interface ReadOnlyEnv extends ProcessEnv {
   readonly network: Network & {
     /**
      * Returns the service that listens at the address `to`. Undefined if there is none, or if a

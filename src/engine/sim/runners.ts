@@ -1,7 +1,7 @@
 // Runs tasks and future callbacks, for both the main event loop and the one for read-only requests
-// (the mirror).
+// (the read-only loop).
 
-import type { EventCause, CauseRecord } from './causes'
+import type { CauseRecord, EventCause } from './causes'
 import type { Runnable } from './runnable'
 import type { Owner } from './simulation'
 import { Future, type Task, type Waiter } from './task'

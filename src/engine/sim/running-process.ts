@@ -1,21 +1,21 @@
 import type { EventCause } from './causes'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
-import type { Mirror } from './mirror'
 import type { Network } from './network'
 import { PortSet } from './network-card'
 import type {
   Clock,
-  MirrorEnv,
-  NoteListener,
   MachineProcess,
+  NoteListener,
   ProcessEnv,
   ProcessFactory,
   ProcessHandle,
   ProcessStatus,
+  ReadOnlyEnv,
   Timer,
 } from './process'
 import type { Random } from './random'
+import type { ReadOnlyLoop } from './read-only-loop'
 import type { Runnable } from './runnable'
 import { runAction } from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
@@ -49,10 +49,10 @@ export class RunningProcess implements ProcessHandle, Owner {
   onUncaught: Owner['onUncaught'] = undefined
   readonly #machine: Machine
   /**
-   * The process's sockets in the mirror, the event loop for read-only requests. Undefined until the
+   * The process's sockets in the read-only loop, the event loop for read-only requests. Undefined until the
    * process first uses that loop.
    */
-  #mirrorPorts: PortSet | undefined
+  #readOnlyPorts: PortSet | undefined
   /** The cause of SIGTERM, and so of a later clean exit. Undefined without that signal. */
   #stopCause: EventCause | undefined
 
@@ -115,7 +115,7 @@ export class RunningProcess implements ProcessHandle, Owner {
     causes.faults.setExited(this.machine, this.name, cause)
     causes.within(cause, () => {
       this.ports.closeAll()
-      this.#mirrorPorts?.closeAll()
+      this.#readOnlyPorts?.closeAll()
       this.exited.resolve(code)
     })
   }
@@ -159,28 +159,28 @@ export class RunningProcess implements ProcessHandle, Owner {
           this.onUncaught = handler
         },
       },
-      () => this.#createMirrorEnv(env),
+      () => this.#createReadOnlyEnv(env),
     )
     return env
   }
 
-  #createMirrorEnv(env: ProcessEnv): MirrorEnv {
-    const { id, bootCount, sim, mirrorMachine } = this.#machine
-    const { mirror } = sim
-    const network = new PortSet(mirrorMachine.card, this)
-    this.#mirrorPorts = network
-    const mirrorEnv: MirrorEnv = new Environment(
+  #createReadOnlyEnv(env: ProcessEnv): ReadOnlyEnv {
+    const { id, bootCount, sim, readOnlyMachine } = this.#machine
+    const { readOnly } = sim
+    const network = new PortSet(readOnlyMachine.card, this)
+    this.#readOnlyPorts = network
+    const readOnlyEnv: ReadOnlyEnv = new Environment(
       {
         self: env.self,
-        clock: this.#createClock(mirror, mirrorMachine),
+        clock: this.#createClock(readOnly, readOnlyMachine),
         random: sim.random(`${id}/${this.name}/${bootCount}/${sim.now}/aside`),
-        sharedRandom: () => mirrorEnv.random,
+        sharedRandom: () => readOnlyEnv.random,
         network,
         disk: env.disk,
         host: env.host,
-        causes: mirror.causes,
-        spawn: (task) => mirror.spawn(this, task),
-        whenDone: (future, action) => mirror.whenDone(this, future, action),
+        causes: readOnly.causes,
+        spawn: (task) => readOnly.spawn(this, task),
+        whenDone: (future, action) => readOnly.whenDone(this, future, action),
         load: (module) => sim.modules.import(module),
         preload: (module) => void sim.modules.import(module),
         exec: () => {},
@@ -189,12 +189,12 @@ export class RunningProcess implements ProcessHandle, Owner {
         reportProgramError: env.reportProgramError,
         onUncaught: env.onUncaught,
       },
-      () => mirrorEnv,
+      () => readOnlyEnv,
     )
-    return mirrorEnv
+    return readOnlyEnv
   }
 
-  #createClock(sim: Simulation | Mirror, endpoint: LinkEndpoint): Clock {
+  #createClock(sim: Simulation | ReadOnlyLoop, endpoint: LinkEndpoint): Clock {
     const machine = this.#machine
     const epochMicros = machine.sim.epochMs * 1000
     const after = (delay: number, action: () => void, kind = 'timer'): Timer => {
@@ -237,12 +237,12 @@ class Environment<N extends Network> implements ProcessEnv {
   readonly exit: ProcessEnv['exit']
   readonly reportProgramError: ProcessEnv['reportProgramError']
   readonly onUncaught: ProcessEnv['onUncaught']
-  readonly #createMirror: () => MirrorEnv
-  #mirror: MirrorEnv | undefined
+  readonly #createReadOnlyEnv: () => ReadOnlyEnv
+  #readOnly: ReadOnlyEnv | undefined
 
   constructor(
-    env: Omit<ProcessEnv, 'mirror'> & { readonly network: N },
-    createMirror: () => MirrorEnv,
+    env: Omit<ProcessEnv, 'readOnly'> & { readonly network: N },
+    createReadOnlyEnv: () => ReadOnlyEnv,
   ) {
     this.self = env.self
     this.clock = env.clock
@@ -261,12 +261,12 @@ class Environment<N extends Network> implements ProcessEnv {
     this.exit = env.exit
     this.reportProgramError = env.reportProgramError
     this.onUncaught = env.onUncaught
-    this.#createMirror = createMirror
+    this.#createReadOnlyEnv = createReadOnlyEnv
   }
 
-  get mirror(): MirrorEnv {
-    this.#mirror ??= this.#createMirror()
-    return this.#mirror
+  get readOnly(): ReadOnlyEnv {
+    this.#readOnly ??= this.#createReadOnlyEnv()
+    return this.#readOnly
   }
 }
 

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { EventQueue, type QueuedEvent } from './event-queue'
-import type { MachineHost, MirrorEnv, MachineProcess, ProcessEnv, ProcessFactory } from './process'
+import type {
+  MachineHost,
+  MachineProcess,
+  ProcessEnv,
+  ProcessFactory,
+  ReadOnlyEnv,
+} from './process'
 import { randomStream } from './random'
 import { Callback } from './runnable'
 import { Simulation } from './simulation'
@@ -14,7 +20,7 @@ class Echo implements MachineProcess {
   }
   start() {
     this.#serve(this.env)
-    this.#serve(this.env.mirror)
+    this.#serve(this.env.readOnly)
   }
   #serve({ network, clock }: ProcessEnv) {
     network.listen(80, {
@@ -320,12 +326,12 @@ describe('the simulation kernel', () => {
     const [unobserved, observed] = [createClientAndServer(), createClientAndServer()]
     for (const { sim } of [unobserved, observed]) sim.runUntil(seconds(3))
     const { sim, client } = observed
-    let mirror: MirrorEnv | undefined
+    let readOnly: ReadOnlyEnv | undefined
     sim.runReadOnly(() => {
       const program = client.process('caller')?.program as unknown as { env: ProcessEnv }
-      ;({ mirror } = program.env)
+      ;({ readOnly } = program.env)
     })
-    const { network, clock } = mirror as unknown as MirrorEnv
+    const { network, clock } = readOnly as unknown as ReadOnlyEnv
     const received: string[] = []
     const sendRequest = () =>
       sim.runReadOnly(() => {

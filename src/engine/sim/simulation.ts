@@ -1,12 +1,12 @@
 import { assert } from '../std/assert'
 import { deepFreeze } from '../std/freeze'
-import { type EventCause, CauseRecord, unknownCause } from './causes'
+import { CauseRecord, type EventCause, unknownCause } from './causes'
 import { EventQueue, type QueuedEvent } from './event-queue'
 import { LinkLayer } from './link-layer'
 import { Machine, type MachineSpec } from './machine'
-import { Mirror } from './mirror'
 import { ModuleLoader } from './module-loader'
 import { type Random, randomStream, SharedStreams } from './random'
+import { ReadOnlyLoop } from './read-only-loop'
 import { Callback, type Runnable } from './runnable'
 import {
   Continuation,
@@ -82,7 +82,7 @@ export class Simulation {
   readonly links: LinkLayer
   readonly sharedStreams: SharedStreams
   /** The event loop that serves read-only requests from outside the simulation. */
-  readonly mirror: Mirror
+  readonly readOnly: ReadOnlyLoop
   readonly causes: CauseRecord
   readonly modules: ModuleLoader = new ModuleLoader(() => this.now)
   readonly #freezes: boolean
@@ -118,10 +118,10 @@ export class Simulation {
     this.#freezes = options.freezes ?? false
     this.#catchesProgramErrors = options.catchesProgramErrors ?? false
     this.links = new LinkLayer(this, options.latencyMicros)
-    this.mirror = new Mirror(this, (owner, kind, error) => this.#crash(owner, kind, error))
+    this.readOnly = new ReadOnlyLoop(this, (owner, kind, error) => this.#crash(owner, kind, error))
   }
 
-  /** False while the host, an observer or the mirror runs, which can't affect the trace. */
+  /** False while the host, an observer or the read-only loop runs, which can't affect the trace. */
   get isHandlingEvent(): boolean {
     return this.#currentEventId !== 0
   }
@@ -229,16 +229,16 @@ export class Simulation {
   inject(kind: string, action: () => void): void {
     assert(this.#currentEventId === 0, 'inject is for the host, not for processes')
     this.#run(0, this.#external, this.#external.nextSequence++, kind, 0, new Callback(action))
-    this.mirror.run(this.#kernelTime)
+    this.readOnly.run(this.#kernelTime)
   }
 
   /**
    * Runs an action that makes read-only requests from outside the simulation. A separate event
-   * loop, the mirror, serves them, so the run is not affected.
+   * loop, the read-only loop, serves them, so the run is not affected.
    */
   runReadOnly(action: () => void): void {
     action()
-    if (this.#currentEventId === 0) this.mirror.run(this.#kernelTime)
+    if (this.#currentEventId === 0) this.readOnly.run(this.#kernelTime)
   }
 
   /**
@@ -247,11 +247,17 @@ export class Simulation {
    */
   observeAt(time: Micros, observe: () => void): void {
     const action = new Callback(() => {
-      // The mirror runs ahead of the clock only as far as the next event.
-      this.#kernelTime = this.mirror.kernelTime
+      // The read-only loop runs ahead of the clock only as far as the next event.
+      this.#kernelTime = this.readOnly.kernelTime
       observe()
     })
-    this.mirror.schedule(this.#observers, this.#external, time - this.mirror.now, 'observe', action)
+    this.readOnly.schedule(
+      this.#observers,
+      this.#external,
+      time - this.readOnly.now,
+      'observe',
+      action,
+    )
   }
 
   /**
@@ -288,13 +294,13 @@ export class Simulation {
   /** Handles the next event. Returns false if the queue is empty, or the clock waits for a module. */
   step(): boolean {
     if (this.modules.isWaiting) return false
-    const { mirror } = this
+    const { readOnly } = this
     const due = this.#queue.peek()
-    if (due && mirror.isDue(due.time)) mirror.run(due.time)
+    if (due && readOnly.isDue(due.time)) readOnly.run(due.time)
     const event = this.#queue.peek()
     if (!event) return false
     this.#handle(event)
-    mirror.run(this.#kernelTime)
+    readOnly.run(this.#kernelTime)
     return true
   }
 
@@ -303,14 +309,14 @@ export class Simulation {
    * none are left. While the host imports a module, the clock doesn't advance.
    */
   runUntil(time: Micros, eventsMax = Number.MAX_SAFE_INTEGER): boolean {
-    const { mirror } = this
+    const { readOnly } = this
     const end = toKernelTime(time)
     for (let handled = 0; ; handled++) {
       let next = this.#queue.peek()
       const until = next && next.time < end ? next.time : end
       if (this.modules.isWaiting && until > this.#kernelTime) return false
-      if (mirror.isDue(until)) {
-        mirror.run(until)
+      if (readOnly.isDue(until)) {
+        readOnly.run(until)
         next = this.#queue.peek()
       }
       if (!next || next.time > end) {

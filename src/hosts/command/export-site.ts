@@ -70,7 +70,11 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
  * Writes the built page, or `site`, to `directory` and returns the number of files. Throws without
  * writing anything if that would overwrite a file that the user created or edited.
  */
-export function exportSite(dist: string, directory: string, site: SiteFiles = readSite(dist)): number {
+export function exportSite(
+  dist: string,
+  directory: string,
+  site: SiteFiles = readSite(dist),
+): number {
   if (isWithin(directory, dist)) {
     throw new CommandError(`cannot export to ${directory}: the next build or update erases it`)
   }

@@ -1,4 +1,4 @@
-import type { Auto } from '#engine/explain/beats/auto'
+import type { Auto } from '#engine/explain/auto/auto'
 import type { AutoRequest } from '#engine/lab/explanations/auto'
 import type { Micros } from '#engine/sim/time'
 import { type PacedSimulation, Pacer, type Speed } from './pacer'

@@ -6,10 +6,10 @@ import { resourcePath } from '#engine/api/object'
 import type { ApiRequest } from '#engine/client/request'
 import { ownUserAgent } from '#engine/client/request'
 import { topologyOf } from '#engine/cluster/create-stories'
-import { BeatQueue, changedPodsMax } from '#engine/explain/beats/beat-queue'
-import { type PacedAction, ActionWatcher } from '#engine/explain/beats/user-actions'
+import { AutoPauseQueue, changedPodsMax } from '#engine/explain/auto/auto-pause-queue'
+import { ActionWatcher, type PacedAction } from '#engine/explain/auto/user-actions'
 import type { LabCommand } from '#engine/lab/commands/commands'
-import type { Beat } from '#engine/lab/explanations/auto'
+import type { AutoPause } from '#engine/lab/explanations/auto'
 import { newsKeyOf } from '#engine/lab/explanations/result'
 import { type ClusterSpec, defaultSpec } from '#engine/lab/spec/spec'
 import { randomStream } from '#engine/sim/random'
@@ -33,8 +33,8 @@ afterEach(() => {
 /** An engine under Auto, and what a page would have seen of it. */
 class Watched {
   readonly engine: Engine
-  readonly beats: { readonly beat: Beat; readonly time: number }[] = []
-  /** The beats' labels and the skips' types, in order. */
+  readonly autoPauses: { readonly autoPause: AutoPause; readonly time: number }[] = []
+  /** The auto-pauses' labels and the skips' types, in order. */
   readonly shown: string[] = []
 
   constructor(spec: Partial<ClusterSpec> = {}) {
@@ -45,10 +45,12 @@ class Watched {
     })
     open.push(this.engine)
     let skipFrom: number | undefined
-    this.engine.subscribe(({ auto: { beat, wait } = {}, time }) => {
-      if (beat && beat !== this.beats.at(-1)?.beat) {
-        this.beats.push({ beat, time })
-        this.shown.push(`${beat.actor} ${beat.text}`.replace(/(worker|master)-\d|…\w+/g, '…'))
+    this.engine.subscribe(({ auto: { autoPause, wait } = {}, time }) => {
+      if (autoPause && autoPause !== this.autoPauses.at(-1)?.autoPause) {
+        this.autoPauses.push({ autoPause, time })
+        this.shown.push(
+          `${autoPause.actor} ${autoPause.text}`.replace(/(worker|master)-\d|…\w+/g, '…'),
+        )
       }
       if (wait?.from !== undefined && wait.from !== skipFrom) this.shown.push(`skip ${wait.type}`)
       skipFrom = wait?.from
@@ -73,7 +75,7 @@ class Watched {
   async start(setup = 'true'): Promise<this> {
     await this.engine.command([{ type: 'typeLine', session: 'setup', line: setup }])
     await this.engine.command([{ type: 'advance', by: '30s' }])
-    this.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+    this.engine.pace({ type: 'configure', holdsAutoPauses: true, skipsWaits: 'always' })
     await this.perform({ type: 'speed', speed: 1 })
     return this
   }
@@ -103,12 +105,12 @@ class Watched {
     return { shown: this.shown.slice(from) }
   }
 
-  /** Like `watch`, and also returns when the last beat or skip ended. */
+  /** Like `watch`, and also returns when the last auto-pause or skip ended. */
   async measure(wallSeconds: number) {
     let lastSeconds = 0
     const { shown } = await this.watch(wallSeconds, (ms) => {
-      const { beat, wait } = this.engine.driver.state().auto ?? {}
-      if (beat || wait?.state === 'skipping') lastSeconds = ms / 1000
+      const { autoPause, wait } = this.engine.driver.state().auto ?? {}
+      if (autoPause || wait?.state === 'skipping') lastSeconds = ms / 1000
     })
     return { shown, lastSeconds }
   }
@@ -180,14 +182,14 @@ it.each([
 
 it('skips nothing for a busy user until they ask, and nothing that they want to watch', async () => {
   const run = await new Watched().start(web)
-  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'onRequest' })
+  run.engine.pace({ type: 'configure', holdsAutoPauses: true, skipsWaits: 'onRequest' })
   await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
   expect((await run.watch(10)).shown).toEqual([])
   run.engine.pace({ type: 'skip' })
   const skipped = (await run.watch(15)).shown
   expect(skipped.filter((text) => text.startsWith('skip'))).toEqual(['skip nodeNotReady'])
 
-  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+  run.engine.pace({ type: 'configure', holdsAutoPauses: true, skipsWaits: 'always' })
   expect((await run.watch(3.5)).shown).toEqual(['skip podEviction'])
   run.engine.pace({ type: 'watch' })
   await run.watch(0.1)
@@ -223,9 +225,9 @@ it('skips a queue of pulls, although each of them is short', async () => {
 
 it.each([true, false])(
   'holds a fleeting line only where it holds beats: %s',
-  async (holdsBeats) => {
+  async (holdsAutoPauses) => {
     const run = await new Watched().start(web)
-    run.engine.pace({ type: 'configure', holdsBeats, skipsWaits: 'always' })
+    run.engine.pace({ type: 'configure', holdsAutoPauses, skipsWaits: 'always' })
     await run.perform({ type: 'restart', machine: run.nodeOfWeb })
     const ticks = new Map<string, number>()
     await run.watch(15, () => {
@@ -233,7 +235,7 @@ it.each([true, false])(
       if (wording) ticks.set(wording, (ticks.get(wording) ?? 0) + 1)
     })
     expect(ticks.size).toBeGreaterThan(0)
-    expect(Math.min(...ticks.values()) * tickMs >= 1150).toBe(holdsBeats)
+    expect(Math.min(...ticks.values()) * tickMs >= 1150).toBe(holdsAutoPauses)
   },
 )
 
@@ -273,7 +275,12 @@ describe('a deadline that is canceled', () => {
 
 it("skips toward the goals of a lesson's step, and no further", async () => {
   const run = await new Watched().start(web)
-  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always', isInLesson: true })
+  run.engine.pace({
+    type: 'configure',
+    holdsAutoPauses: true,
+    skipsWaits: 'always',
+    isInLesson: true,
+  })
   const goals = ["get('deploy web').status.readyReplicas < 3"]
   await run.perform({ type: 'beginStep', step: 0, goals, mistakes: [], choices: [] })
   await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
@@ -288,7 +295,7 @@ it("skips toward the goals of a lesson's step, and no further", async () => {
   expect(await skips()).toEqual(['skip podEviction'])
   expect(run.now - before).toBeLessThan(seconds(60))
 
-  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+  run.engine.pace({ type: 'configure', holdsAutoPauses: true, skipsWaits: 'always' })
   expect(await skips()).toEqual(['skip podEviction'])
 })
 
@@ -296,7 +303,7 @@ it('skips toward a goal that no timer names, once the learner has done their par
   const run = await new Watched().start(web)
   const options = {
     type: 'configure',
-    holdsBeats: true,
+    holdsAutoPauses: true,
     skipsWaits: 'always',
     isInLesson: true,
   } as const
@@ -343,7 +350,7 @@ describe.each(sampleOf(Object.entries(backgrounds), 3))(
         else await run.perform(randomFault(random, defaultSpec.masters))
       }
 
-      // Each action has a limited number of beats and skips, so a quiet stretch must come.
+      // Each action has a limited number of auto-pauses and skips, so a quiet stretch must come.
       const isRealTime = async () => {
         const before = run.now
         const { shown } = await run.watch(70)
@@ -351,11 +358,11 @@ describe.each(sampleOf(Object.entries(backgrounds), 3))(
       }
       for (let tries = 0; !(await isRealTime()); tries++) expect(tries).toBeLessThan(8)
 
-      for (const { beat, time } of run.beats) {
-        const delay = time - causes.step(beat.step)!.time
-        expect(delay, `${beat.actor} ${beat.text}`).toBeLessThan(seconds(1.1))
+      for (const { autoPause, time } of run.autoPauses) {
+        const delay = time - causes.step(autoPause.step)!.time
+        expect(delay, `${autoPause.actor} ${autoPause.text}`).toBeLessThan(seconds(1.1))
       }
-      const held = new Set(run.beats.map(({ beat }) => beat.step))
+      const held = new Set(run.autoPauses.map(({ autoPause }) => autoPause.step))
       const passed = [...decisions].filter(
         ([id, { size }]) => !held.has(id) && size <= changedPodsMax,
       )
@@ -414,10 +421,14 @@ it.each(sampleOf(skipSeeds, 2))(
   },
 )
 
-/** Collects the steps that deserve a beat, whatever the clock does, each with its action. */
+/** Collects the steps that deserve an auto-pause, whatever the clock does, each with its action. */
 function recordDecisions({ cluster }: Engine): ReadonlyMap<number, PacedAction> {
   const actions = new ActionWatcher()
-  const queue = new BeatQueue({ actions, topology: topologyOf(cluster.spec), votersOf: () => [] })
+  const queue = new AutoPauseQueue({
+    actions,
+    topology: topologyOf(cluster.spec),
+    votersOf: () => [],
+  })
   const decisions = new Map<number, PacedAction>()
   cluster.sim.causes.subscribe((step) => {
     const action = actions.read(step)

@@ -9,7 +9,7 @@ import type { Speed } from './pacer'
 import { stoppedResponse } from './stopped-response'
 
 /**
- * The cluster's Kubernetes API, as the host calls it. Read-only requests run in the mirror, and any
+ * The cluster's Kubernetes API, as the host calls it. Read-only requests run in the read-only loop, and any
  * other request is a journaled input of the run.
  */
 export class ClusterTransport implements Transport {

@@ -1,7 +1,7 @@
 import { Cluster } from '#engine/cluster/cluster'
 import type { Extras } from '#engine/cluster/extras'
 import { ApiProbe } from '#engine/cluster/observe/api-probe'
-import type { Auto, AutoSources } from '#engine/explain/beats/auto'
+import type { Auto, AutoSources } from '#engine/explain/auto/auto'
 import type { Stories } from '#engine/explain/stories/stories'
 import type { AutoRequest } from '#engine/lab/explanations/auto'
 import type { UntimedInput } from '#engine/lab/runs/run'
@@ -298,7 +298,7 @@ export class Driver {
     return result
   }
 
-  /** Performs a read-only action in the mirror, outside the run. Undefined if the driver has stopped. */
+  /** Performs a read-only action in the read-only loop, outside the run. Undefined if the driver has stopped. */
   read<T>(action: () => T): T | undefined {
     let result: T | undefined
     this.guard(() =>
@@ -376,7 +376,7 @@ export class Driver {
     this.messages.publish(this.cluster.tap.take())
     const isStarting = this.#activity === 'booting' || this.#activity === 'replaying'
     const intervalMs = isStarting ? bootPublishIntervalMs : publishIntervalMs
-    // The clock may pause after this slice, so a beat or a step's status can't wait for the interval.
+    // The clock may pause after this slice, so an auto-pause or a step's status can't wait for the interval.
     const hasNews = steps !== this.cluster.stepStatuses || auto !== this.#clock.auto?.state
     const force = hasNews && this.#activity !== 'replaying'
     if (!this.#updateRest() || force) this.states.publish({ intervalMs, force })

@@ -72,7 +72,7 @@ it('reports extras that fail to load, and fails the commands that waited for the
   expect(failures).toEqual(['a part of the engine could not be loaded: Error: no network'])
 })
 
-/** Runs a cluster in which a process and its mirror load `module`, with an input meanwhile. */
+/** Runs a cluster in which a process and its read-only loop load `module`, with an input meanwhile. */
 async function runWith(module: LazyModule<string>, onError: (message: string) => void = onFailure) {
   const session = new Engine({ spec: { ...small, workers: 0 }, speed: 0, onFailure: onError })
   await session.booted
@@ -84,7 +84,7 @@ async function runWith(module: LazyModule<string>, onError: (message: string) =>
     sim.machine('master-1')?.start('loader', (env) => ({
       start() {
         env.whenDone(env.load(module), note('run'))
-        env.mirror.whenDone(env.mirror.load(module), (text) => seen.push(`mirror ${text}`))
+        env.readOnly.whenDone(env.readOnly.load(module), (text) => seen.push(`mirror ${text}`))
         env.clock.after(millis(50), () => env.whenDone(env.load(module), note('again')))
       },
     })),

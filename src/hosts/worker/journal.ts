@@ -1,6 +1,6 @@
 import type { Cluster } from '#engine/cluster/cluster'
 import type { Pending } from '#engine/lab/runs/outcome'
-import { type RunInput, isSpeed, type UntimedInput } from '#engine/lab/runs/run'
+import { isSpeed, type RunInput, type UntimedInput } from '#engine/lab/runs/run'
 import type { Future } from '#engine/sim/task'
 import type { Connections } from './connections'
 import { drawnValuesIn } from './restore/drawn-values'

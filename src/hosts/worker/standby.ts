@@ -20,7 +20,7 @@ export class Standby {
     engine.cancel()
     engine.driver.connections.detachClients()
     engine.observe({})
-    engine.pace({ type: 'configure', holdsBeats: false, skipsWaits: 'never' })
+    engine.pace({ type: 'configure', holdsAutoPauses: false, skipsWaits: 'never' })
     await engine.booted
     if (!this.#isSuspended) return
     this.#previousSpeed ??= engine.driver.speed

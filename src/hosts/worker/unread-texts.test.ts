@@ -90,7 +90,9 @@ it('keeps texts unread when it skips the history, or carries files to another cl
   expect(typed).not.toContain(Buffer.from(write('moved').text).toString('base64'))
   expect(await carryOver(engine, next)).toEqual([])
   expect(JSON.stringify(await share(next))).not.toMatch(/<(listed|moved|nested\/a|open)>/)
-  const output = await new SimulatedUser(next).output(`cat ${stillUnread.join(' ')}; stat -c%a nested/a`)
+  const output = await new SimulatedUser(next).output(
+    `cat ${stillUnread.join(' ')}; stat -c%a nested/a`,
+  )
   expect(output).toMatch(/<listed>.*<moved>.*<nested\/a>\n600/s)
 })
 

@@ -87,7 +87,7 @@ test('Auto is configured before an input that has waited', async () => {
   const [pace, command] = [vi.spyOn(engine, 'pace'), vi.spyOn(engine, 'command')]
 
   const result = client.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
-  client.lab.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+  client.lab.pace({ type: 'configure', holdsAutoPauses: true, skipsWaits: 'always' })
   await result
   expect(pace).toHaveBeenCalledBefore(command)
 })

@@ -31,7 +31,7 @@ export interface FieldPlace {
 }
 
 /** A value that the user may want to change. */
-export interface Blank {
+export interface TabStop {
   /** Scalars with one value, which have to agree. */
   readonly places: readonly FieldPlace[]
   /** Whether it is a placeholder for what only the user knows, such as the name of an image. */
@@ -49,7 +49,7 @@ export interface Plan {
   /** A few words on why a block is there. */
   readonly notes: readonly (FieldPlace & { readonly text: string })[]
   /** In the order in which Tab visits them. The unknown ones come first. */
-  readonly blanks: readonly Blank[]
+  readonly tabStops: readonly TabStop[]
   /** What was added, for the notice: `a disk to db`. */
   readonly summary: string
   /** What the user must know before Apply, as whole sentences. */
@@ -76,7 +76,7 @@ export interface Offer {
 }
 
 /** An object that stands alone, for where there is nothing to add it to, or no help is allowed. */
-export interface Skeleton extends Pick<Plan, 'objects' | 'blanks'> {
+export interface Skeleton extends Pick<Plan, 'objects' | 'tabStops'> {
   /** The kind, and then its short names. */
   readonly kindNames: readonly string[]
   /** What the kind is for, in a few words. */

@@ -1,5 +1,5 @@
 // The objects that more than one of the additions, the skeletons and What if?'s fixes write.
-import { blank, type Editable, noted, type EditableText } from './draft'
+import { type Editable, type EditableText, noted, tabStop } from './draft'
 
 export interface Metadata {
   readonly name: EditableText
@@ -40,7 +40,7 @@ export const job = (metadata: Metadata, podSpec: object) =>
   object('batch/v1', 'Job', metadata, { spec: jobSpec(metadata, podSpec) })
 
 export function cronJob(metadata: Metadata, podSpec: object) {
-  const schedule = noted('When it runs. Five stars mean every minute', blank('* * * * *'))
+  const schedule = noted('When it runs. Five stars mean every minute', tabStop('* * * * *'))
   const spec = { schedule, jobTemplate: { spec: jobSpec(metadata, podSpec) } }
   return object('batch/v1', 'CronJob', metadata, { spec })
 }
@@ -51,11 +51,11 @@ export const service = (metadata: Metadata, spec: object) =>
   object('v1', 'Service', metadata, { spec })
 
 export const configMap = (metadata: Metadata) =>
-  object('v1', 'ConfigMap', metadata, { data: { GREETING: blank('hello') } })
+  object('v1', 'ConfigMap', metadata, { data: { GREETING: tabStop('hello') } })
 
 export const secret = (metadata: Metadata) =>
   object('v1', 'Secret', metadata, {
-    stringData: { password: noted('Replace this with your own password', blank('change-me')) },
+    stringData: { password: noted('Replace this with your own password', tabStop('change-me')) },
   })
 
 export const passwordVariable = (name: EditableText, secretName: EditableText) =>
@@ -67,7 +67,7 @@ export const passwordVariable = (name: EditableText, secretName: EditableText) =
 export const claimSpec = (storageClassName?: string) => ({
   accessModes: noted('One node at a time can use it', ['ReadWriteOnce']),
   storageClassName,
-  resources: { requests: { storage: blank('1Gi') } },
+  resources: { requests: { storage: tabStop('1Gi') } },
 })
 
 export const claim = (metadata: Metadata, storageClassName?: string) =>
@@ -75,7 +75,7 @@ export const claim = (metadata: Metadata, storageClassName?: string) =>
 
 export const budget = (metadata: Metadata, selector: object | undefined) =>
   object('policy/v1', 'PodDisruptionBudget', metadata, {
-    spec: { maxUnavailable: blank(1), selector },
+    spec: { maxUnavailable: tabStop(1), selector },
   })
 
 export const portCheck = (port: Count | undefined) => ({ tcpSocket: { port } })
@@ -87,12 +87,15 @@ export interface IngressRoute {
   readonly port: Count
 }
 
-export function ingress(metadata: Metadata, { className, host, service: name, port }: IngressRoute) {
+export function ingress(
+  metadata: Metadata,
+  { className, host, service: name, port }: IngressRoute,
+) {
   const backend = noted('The Service that gets the requests', {
     service: { name, port: { number: port } },
   })
-  const http = { paths: [{ path: blank('/'), pathType: 'Prefix', backend }] }
-  const rules = [noted('The name that visitors type', { host: blank(host), http })]
+  const http = { paths: [{ path: tabStop('/'), pathType: 'Prefix', backend }] }
+  const rules = [noted('The name that visitors type', { host: tabStop(host), http })]
   const spec = { ingressClassName: className, rules }
   return object('networking.k8s.io/v1', 'Ingress', metadata, { spec })
 }

@@ -1,7 +1,7 @@
-// A plan as an addition writes it: its blanks and notes stand among its values, so it spells no path to them.
+// A plan as an addition writes it: its tab stops and notes stand among its values, so it spells no path to them.
 import type { KubeObject } from '#engine/api/object'
 import { isPlainObject } from '#engine/std/plain-object'
-import type { Blank, FieldEdit, PlanPath, Offer, FieldPlace, Plan } from './addition'
+import type { FieldEdit, FieldPlace, Offer, Plan, PlanPath, TabStop } from './addition'
 
 /** A value that the user may change. All places that hold the same instance change together. */
 export class Editable<T extends string | number = string> {
@@ -26,17 +26,17 @@ class Noted {
 
 export type EditableText = string | Editable
 
-export const blank = <T extends string | number>(value: T) => new Editable(value, false)
+export const tabStop = <T extends string | number>(value: T) => new Editable(value, false)
 /** A placeholder for what only the user knows. */
 export const unknown = <T extends string | number>(value: T) => new Editable(value, true)
 /** Gives a value a note, of at most eight words. */
 export const noted = (text: string, value: unknown): object => new Noted(text, value)
 
-/** Its values may hold blanks and notes. Undefined fields of a map are left out. */
+/** Its values may hold tab stops and notes. Undefined fields of a map are left out. */
 export interface DraftObject extends Pick<Plan, 'after' | 'summary'> {
   readonly fields?: Plan['fields']
   readonly objects?: readonly object[]
-  /** Whether the blanks of `fields` come before those of `objects`, and so are in view first. */
+  /** Whether the tab stops of `fields` come before those of `objects`, and so are in view first. */
   readonly beginsWithFields?: boolean
   readonly warnings?: readonly (string | false | undefined)[]
 }
@@ -62,7 +62,7 @@ function unmark(value: unknown, path: PlanPath, visit: Visitor): unknown {
   return Object.fromEntries(fields.map(([key, one]) => [key, unmark(one, [...path, key], visit)]))
 }
 
-/** Returns a value without its blanks and notes. */
+/** Returns a value without its tab stops and notes. */
 export const plain = <T>(value: unknown): T => unmark(value, [], () => {}) as T
 
 /** `fileLength` is the number of objects that the file has. */
@@ -82,11 +82,11 @@ export function planOf(draft: DraftObject, fileLength: number): Plan {
     (object, at) => read(object, { object: fileLength + at, path: [] }) as KubeObject,
   )
   const fields = early ?? readFields()
-  const blanks = [...places]
+  const tabStops = [...places]
     .sort(([a], [b]) => Number(b.isUnknown) - Number(a.isUnknown))
-    .map(([{ isUnknown }, own]): Blank => ({ places: own, ...(isUnknown && { isUnknown }) }))
+    .map(([{ isUnknown }, own]): TabStop => ({ places: own, ...(isUnknown && { isUnknown }) }))
   const warning = warnings.filter(Boolean).join(' ') || undefined
-  return { fields, objects, after, notes, blanks, summary, warning }
+  return { fields, objects, after, notes, tabStops, summary, warning }
 }
 
 /** Returns the edits that add items to the list at `path`, which may be missing. */

@@ -1,16 +1,16 @@
 // Finds the class of a new Ingress, and the pods that serve an Ingress.
 import type { Ingress } from '#engine/api/generated/networking-v1'
 import { INGRESS_NAMESPACE } from '#engine/lab/spec/system-namespaces'
+import type { AppIndex } from './app-index'
 import type { PolicyPeer } from './policies'
-import type { AppIndex } from './survey'
 import { workloadOf } from './workload'
 
 const defaultAnnotation = 'ingressclass.kubernetes.io/is-default-class'
 const productLabel = 'app.kubernetes.io/name'
 
 /** If the cluster has no class, it is that of the controller that the page offers to install. */
-export function defaultIngressClass(survey: AppIndex): string {
-  const classes = survey.all('IngressClass')
+export function defaultIngressClass(appIndex: AppIndex): string {
+  const classes = appIndex.all('IngressClass')
   const usual = classes.find(({ metadata }) => metadata.annotations?.[defaultAnnotation] === 'true')
   return (usual ?? classes[0])?.metadata.name ?? 'nginx'
 }
@@ -19,16 +19,16 @@ export function defaultIngressClass(survey: AppIndex): string {
  * Returns the pods that have the same product label as the Ingress's class, as the charts of the common
  * controllers write it. Undefined if there are none, such as for a cloud's own load balancer.
  */
-export function ingressControllerOf(survey: AppIndex, { spec }: Ingress): PolicyPeer | undefined {
+export function ingressControllerOf(appIndex: AppIndex, { spec }: Ingress): PolicyPeer | undefined {
   const name = 'the ingress controller'
-  const className = spec?.ingressClassName ?? defaultIngressClass(survey)
-  const ingressClass = survey.find('IngressClass', className)
+  const className = spec?.ingressClassName ?? defaultIngressClass(appIndex)
+  const ingressClass = appIndex.find('IngressClass', className)
   if (!ingressClass && className === 'nginx') {
     const labels = { [productLabel]: 'ingress-nginx' }
     return { name, namespace: INGRESS_NAMESPACE, labels, selector: {} }
   }
   const product = ingressClass?.metadata.labels?.[productLabel]
-  const controller = [...survey.all('Deployment'), ...survey.all('DaemonSet')]
+  const controller = [...appIndex.all('Deployment'), ...appIndex.all('DaemonSet')]
     .map((object) => workloadOf(object))
     .find((workload) => product && workload?.labels[productLabel] === product)
   return controller && { ...controller, name, selector: {} }

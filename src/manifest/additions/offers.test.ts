@@ -239,8 +239,8 @@ it('an autoscaler warns of the files that each pod saves', () => {
 })
 
 describe('blanks', () => {
-  const pathsOf = ({ blanks }: Plan) =>
-    blanks.map(({ places }) => places.map(({ object, path }) => `${object} ${path.join('.')}`))
+  const pathsOf = ({ tabStops }: Plan) =>
+    tabStops.map(({ places }) => places.map(({ object, path }) => `${object} ${path.join('.')}`))
 
   it("tie a claim's name to its volume, and the volume's to its mount", () => {
     expect(pathsOf(offerOf(appAfter('redis'), 'disk Deployment/redis').plan())).toEqual([
@@ -255,9 +255,9 @@ describe('blanks', () => {
 
   it('begin with what only the user knows', () => {
     const plan = offerOf(empty, 'own-image').plan()
-    const values = plan.blanks.map(({ places }) => valueAt(plan.objects, places[0] as FieldPlace))
+    const values = plan.tabStops.map(({ places }) => valueAt(plan.objects, places[0] as FieldPlace))
     expect(values).toEqual(['you/your-image:1.0', 8080, 'my-app', 1])
-    expect(plan.blanks.map(({ isUnknown }) => isUnknown)).toEqual([
+    expect(plan.tabStops.map(({ isUnknown }) => isUnknown)).toEqual([
       true,
       true,
       undefined,
@@ -286,7 +286,7 @@ it('every plan has short notes, and blanks whose places agree', () => {
     const objects = applyPlan(everything, plan).file
     expect(plan.notes.length, offer.id).toBeGreaterThan(0)
     for (const { text } of plan.notes) expect(text.split(' ').length, text).toBeLessThanOrEqual(8)
-    for (const { places } of plan.blanks) {
+    for (const { places } of plan.tabStops) {
       const values = [...new Set(places.map((place) => valueAt(objects, place)))]
       expect(values.map((value) => typeof value).join(), offer.id).toMatch(/^(string|number)$/)
     }

@@ -5,6 +5,7 @@ import { typeOf } from '#engine/explain/references/object-type'
 import { WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
 import { assert } from '#engine/std/assert'
 import type { App, Offer } from './addition'
+import { AppIndex } from './app-index'
 import { type AdditionEntry, planOf } from './draft'
 import { databases } from './file/database'
 import { oneOffJob, scheduledJob } from './file/job'
@@ -15,7 +16,6 @@ import { namesOfKind } from './kind-names'
 import { quota } from './namespace/quota'
 import { ingressPath } from './service/ingress'
 import { serviceTypes } from './service/service-type'
-import { AppIndex } from './survey'
 import { workloadOf } from './workload'
 import { address, hostNameHint } from './workload/address'
 import { autoscaler } from './workload/autoscaler'
@@ -64,15 +64,15 @@ const toWorkload = [
 ]
 const toService = [serviceTypes, ingressPath]
 
-function entriesFor(survey: AppIndex, target: number | undefined): readonly AdditionEntry[] {
-  if (target === undefined) return toFile.flatMap((addition) => addition(survey))
-  const workload = survey.workloads.find(({ index }) => index === target)
-  if (workload) return toWorkload.flatMap((addition) => addition(survey, workload))
-  const object = survey.app.file[target]
+function entriesFor(appIndex: AppIndex, target: number | undefined): readonly AdditionEntry[] {
+  if (target === undefined) return toFile.flatMap((addition) => addition(appIndex))
+  const workload = appIndex.workloads.find(({ index }) => index === target)
+  if (workload) return toWorkload.flatMap((addition) => addition(appIndex, workload))
+  const object = appIndex.app.file[target]
   const type = object && typeOf(object)
   if (type === 'Service')
-    return toService.flatMap((addition) => addition(survey, object as Service, target))
-  return object && type === 'Namespace' ? [quota(survey, object.metadata.name, target)] : []
+    return toService.flatMap((addition) => addition(appIndex, object as Service, target))
+  return object && type === 'Namespace' ? [quota(appIndex, object.metadata.name, target)] : []
 }
 
 /** Whether an object has additions. This is much cheaper than listing them. */
@@ -80,7 +80,7 @@ export const hasOffers = (object: KubeObject): boolean =>
   ['Service', 'Namespace'].includes(typeOf(object)) || workloadOf(object) !== undefined
 
 /** By app, so that a menu reads the file once and not once for each object. */
-const surveyCache = new WeakMap<App, AppIndex>()
+const appIndexCache = new WeakMap<App, AppIndex>()
 
 /** Whether the file has an object again further down, where it replaces this one at Apply. */
 function isReplaced({ file }: App, index: number): boolean {
@@ -95,9 +95,9 @@ function isReplaced({ file }: App, index: number): boolean {
 export function offersFor(app: App, target?: number): readonly Offer[] {
   const replaced =
     target !== undefined && isReplaced(app, target) && 'A later object has the same name'
-  const survey = surveyCache.get(app) ?? new AppIndex(app)
-  surveyCache.set(app, survey)
-  return entriesFor(survey, target).map(({ draft, kinds = [], disabled, ...entry }) => ({
+  const appIndex = appIndexCache.get(app) ?? new AppIndex(app)
+  appIndexCache.set(app, appIndex)
+  return entriesFor(appIndex, target).map(({ draft, kinds = [], disabled, ...entry }) => ({
     ...entry,
     kindNames: kinds.flatMap(namesOfKind),
     disabled: replaced || disabled || undefined,

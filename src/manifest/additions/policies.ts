@@ -4,7 +4,7 @@ import type { NetworkPolicy, NetworkPolicyPeer } from '#engine/api/generated/net
 import { type Direction, evaluatePolicies, policyOf } from '#engine/api/networking/network-policies'
 import { targetPortOf } from '#engine/api/networking/target-port'
 import { keyOf } from '#engine/api/object'
-import type { AppIndex } from './survey'
+import type { AppIndex } from './app-index'
 import type { FileWorkload } from './workload'
 
 /** The pods at one end of a call. `spec` resolves the names of their ports. */
@@ -35,9 +35,12 @@ const portOfPods = ({ spec }: PolicyPeer, port: ServicePort): number | undefined
 
 /** Returns where calls to a Service's port arrive, or without a port those to any of its ports. */
 export function connectionsThrough(
-  survey: AppIndex,
+  appIndex: AppIndex,
   service: Service,
-  { from, port: called }: { readonly from: PolicyPeer | undefined; readonly port?: number | undefined },
+  {
+    from,
+    port: called,
+  }: { readonly from: PolicyPeer | undefined; readonly port?: number | undefined },
 ): readonly PlannedConnection[] {
   const { ports = [], clusterIP } = service.spec ?? {}
   // A headless Service doesn't translate ports.
@@ -45,7 +48,7 @@ export function connectionsThrough(
     called && clusterIP === 'None'
       ? [{ port: called }]
       : ports.filter(({ port }) => port === (called ?? port))
-  return survey.workloadsOf(service).flatMap((to) =>
+  return appIndex.workloadsOf(service).flatMap((to) =>
     used.flatMap((one) => {
       const port = portOfPods(to, one)
       return port ? { from, to, port, protocol: one.protocol ?? 'TCP' } : []
@@ -54,11 +57,11 @@ export function connectionsThrough(
 }
 
 /** Returns the policies that isolate one end of a connection, and whether one of them allows it. */
-export function evaluate(survey: AppIndex, connection: PlannedConnection, direction: Direction) {
+export function evaluate(appIndex: AppIndex, connection: PlannedConnection, direction: Direction) {
   const { from, to, port, protocol } = connection
   const [subject, other] = direction === 'ingress' ? [to, from] : [from, to]
   if (!subject) return { policies: [], isAllowed: true }
-  const all = survey.all<NetworkPolicy>('NetworkPolicy', subject.namespace)
+  const all = appIndex.all<NetworkPolicy>('NetworkPolicy', subject.namespace)
   const resolveNamedPort = (name: string) => portOfPods(to, { port, protocol, targetPort: name })
   const verdict = evaluatePolicies(
     all.map((policy) => policyOf({ ...policy, spec: policy.spec ?? {} })),
@@ -69,7 +72,7 @@ export function evaluate(survey: AppIndex, connection: PlannedConnection, direct
       peer: { ip: '0.0.0.1', ...(other && { pod: other }) },
       destination: { port, protocol, resolveNamedPort },
     },
-    (name) => ({ ...survey.find('Namespace', name)?.metadata.labels, [namespaceLabel]: name }),
+    (name) => ({ ...appIndex.find('Namespace', name)?.metadata.labels, [namespaceLabel]: name }),
   )
   return {
     policies: all.filter((policy) => verdict?.isolatedBy.includes(keyOf(policy))),

@@ -1,36 +1,36 @@
 // One plain object of each common kind, which knows nothing of the app.
 import type { Skeleton } from './addition'
 import * as build from './builders'
-import { blank, type Editable, planOf } from './draft'
+import { type Editable, planOf, tabStop } from './draft'
 import { nginx, shell } from './images'
 import { namesOfKind } from './kind-names'
 
 type Builder = (metadata: { readonly name: Editable }) => { readonly kind: string }
 
 function skeleton(detail: string, builder: Builder, name = 'web'): Skeleton {
-  const object = builder({ name: blank(name) })
-  const { objects, blanks } = planOf({ objects: [object], summary: detail }, 0)
-  return { kindNames: namesOfKind(object.kind), detail, objects, blanks }
+  const object = builder({ name: tabStop(name) })
+  const { objects, tabStops } = planOf({ objects: [object], summary: detail }, 0)
+  return { kindNames: namesOfKind(object.kind), detail, objects, tabStops }
 }
 
-const server = () => ({ containers: [{ ...nginx(), ports: [{ containerPort: blank(80) }] }] })
+const server = () => ({ containers: [{ ...nginx(), ports: [{ containerPort: tabStop(80) }] }] })
 const task = () => ({ containers: [shell('main', 'echo done')] })
 
 export const skeletons: readonly Skeleton[] = [
   skeleton('Keeps pods running and rolls out changes', (metadata) =>
-    build.controller('Deployment', metadata, { replicas: blank(3), podSpec: server() }),
+    build.controller('Deployment', metadata, { replicas: tabStop(3), podSpec: server() }),
   ),
   skeleton('One address for a set of pods', (metadata) =>
     build.service(metadata, {
-      selector: { app: blank('web') },
-      ports: [{ port: blank(80), targetPort: blank(80) }],
+      selector: { app: tabStop('web') },
+      ports: [{ port: tabStop(80), targetPort: tabStop(80) }],
     }),
   ),
   skeleton('One or more containers on a node', (metadata) => build.pod(metadata, server())),
   skeleton('Pods with stable names', (metadata) =>
     build.controller('StatefulSet', metadata, {
       serviceName: metadata.name,
-      replicas: blank(3),
+      replicas: tabStop(3),
       podSpec: server(),
     }),
   ),
@@ -46,12 +46,12 @@ export const skeletons: readonly Skeleton[] = [
     build.ingress(metadata, {
       className: 'nginx',
       host: 'web.test',
-      service: blank('web'),
-      port: blank(80),
+      service: tabStop('web'),
+      port: tabStop(80),
     }),
   ),
   skeleton('A separate group of objects', ({ name }) => build.namespace(name)),
   skeleton('Limits how many pods can be down at once', (metadata) =>
-    build.budget(metadata, { matchLabels: { app: blank('web') } }),
+    build.budget(metadata, { matchLabels: { app: tabStop('web') } }),
   ),
 ]

@@ -9,11 +9,7 @@ interface ValueQuery {
 }
 
 /** Resolves a path without list indexes to the full path of the first matching value. */
-export function findValue(
-  from: unknown,
-  steps: YamlPath,
-  query: ValueQuery,
-): YamlPath | undefined {
+export function findValue(from: unknown, steps: YamlPath, query: ValueQuery): YamlPath | undefined {
   const [step, ...rest] = steps
   if (step === undefined) {
     if (matchesQuery(from, query)) return []

@@ -57,7 +57,10 @@ export function describeRepair({ edit, result }: RepairAttempt, isCertain: boole
     return { sentence, label: 'Replace tabs' }
   }
   const list = `\`${path.findLast(isName)}\``
-  const wordings: Record<Exclude<LineChange['type'], 'move' | 'tabs'>, readonly [string, string]> = {
+  const wordings: Record<
+    Exclude<LineChange['type'], 'move' | 'tabs'>,
+    readonly [string, string]
+  > = {
     colon: [`${key} needs a colon after it.`, 'Add colon'],
     colonSpace: [`${key} needs a space after its colon.`, 'Add space'],
     dashSpace: ['The dash needs a space after it.', 'Add space'],

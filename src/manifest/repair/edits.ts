@@ -52,7 +52,10 @@ const LINE_EDITS = {
 }
 
 /** Returns the edits of the lines that can have caused a fault, the nearest first. */
-export function editsAround(lines: readonly string[], { type, line }: SyntaxFault): readonly Edit[] {
+export function editsAround(
+  lines: readonly string[],
+  { type, line }: SyntaxFault,
+): readonly Edit[] {
   if (type === 'value') return textEdits(lines[line]!, line)
   const outline = lines.map(outlineOf)
   const edits = suspectsOf(outline, line).flatMap((first) => [

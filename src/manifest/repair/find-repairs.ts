@@ -3,7 +3,7 @@ import { groupBy } from '#engine/std/group-by'
 import type { SchemaData } from '../parse/kubernetes-schema'
 import { DISORDER, disorderOf, isItem, type OutlineLine, outlineOf } from '../parse/outline'
 import { type Edit, editsAround } from './edits'
-import { FAULT_TYPES, type SyntaxFault, type YamlInspection, inspect } from './inspect'
+import { FAULT_TYPES, inspect, type SyntaxFault, type YamlInspection } from './inspect'
 
 /** What is left for the tries on one text. A try spends its document's length, and a fixed part. */
 export interface TryBudget {

@@ -6,8 +6,8 @@ import { defaultLimits } from '../parse/parse-manifest'
 import { isAccepted } from '../parse/syntax-error'
 import type { LineEdit, ReviewedDocument } from '../protocol'
 import { describeRepair } from './describe-repair'
-import { type TryBudget, findRepairs, type RepairAttempt } from './find-repairs'
-import { type SyntaxFault, inspect } from './inspect'
+import { findRepairs, type RepairAttempt, type TryBudget } from './find-repairs'
+import { inspect, type SyntaxFault } from './inspect'
 import { suggestValues } from './suggest-values'
 
 /** The limit on the tries for one text. It allows about 1,000 in a document of 30 lines. */

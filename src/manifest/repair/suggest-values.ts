@@ -8,8 +8,8 @@ import { closestWord } from '#engine/std/closest-word'
 import { isUnencodedText, repairBase64 } from '#engine/std/unencoded-text'
 import { straightenQuotes } from '../parse/pasted'
 import type { LineEdit } from '../protocol'
-import { STRAIGHT_QUOTES, type RepairWording } from './describe-repair'
-import { type YamlField, isQuantity } from './inspect'
+import { type RepairWording, STRAIGHT_QUOTES } from './describe-repair'
+import { isQuantity, type YamlField } from './inspect'
 
 /** Lines count from 0. */
 export function suggestValues(fields: readonly YamlField[], lines: readonly string[]): LineEdit[] {

@@ -28,7 +28,7 @@ import type { KubeObject, ResourceRef } from '#engine/api/object'
 import * as resources from '#engine/api/resources'
 import { daemonSpec, placement } from '#engine/api/workloads/daemon-placement'
 import { typeOf } from '#engine/explain/references/object-type'
-import type { AppIndex } from '../additions/survey'
+import type { AppIndex } from '../additions/app-index'
 import { withClaimTemplates, workloadOf } from '../additions/workload'
 
 /** A trial counts at most this many pods of one workload. */
@@ -66,21 +66,21 @@ function admitAlone(manifest: KubeObject): Admitted | undefined {
 
 /** Returns a namespace's objects of one type with their defaults, apart from the invalid ones. */
 export function validObjects<T extends KubeObject>(
-  survey: AppIndex,
+  appIndex: AppIndex,
   type: string,
   namespace: string,
 ): readonly T[] {
-  return survey
+  return appIndex
     .all(type, namespace)
     .map(admitAlone)
     .flatMap((one) => (one?.reasons.length === 0 ? [one.object as T] : []))
 }
 
-function replicasOf(survey: AppIndex, object: KubeObject): number {
+function replicasOf(appIndex: AppIndex, object: KubeObject): number {
   switch (object.kind) {
     case 'DaemonSet': {
       const spec = daemonSpec(object as DaemonSet)
-      return survey.all<Node>('Node').filter((node) => placement(spec, node).shouldRun).length
+      return appIndex.all<Node>('Node').filter((node) => placement(spec, node).shouldRun).length
     }
     case 'CronJob':
       return (object as CronJob).spec.jobTemplate?.spec?.parallelism ?? 1
@@ -93,14 +93,14 @@ function replicasOf(survey: AppIndex, object: KubeObject): number {
 
 /** The admission of one namespace. */
 export class NamespaceAdmission {
-  readonly #survey: AppIndex
+  readonly #appIndex: AppIndex
   readonly namespace: string
   readonly ranges: readonly LimitRange[]
 
-  constructor(survey: AppIndex, namespace: string) {
-    this.#survey = survey
+  constructor(appIndex: AppIndex, namespace: string) {
+    this.#appIndex = appIndex
     this.namespace = namespace
-    this.ranges = validObjects(survey, 'LimitRange', namespace)
+    this.ranges = validObjects(appIndex, 'LimitRange', namespace)
   }
 
   /** Returns the object, and then the claims and the pods that its controller would create. */
@@ -112,7 +112,7 @@ export class NamespaceAdmission {
     const workload = workloadOf(object)
     if (!workload) return [own]
     const { name, namespace, labels } = workload
-    const count = Math.min(Math.max(0, replicasOf(this.#survey, object)), REPLICAS_MAX)
+    const count = Math.min(Math.max(0, replicasOf(this.#appIndex, object)), REPLICAS_MAX)
     const template = { metadata: { name, namespace, labels }, spec: withClaimTemplates(workload) }
     const pods = this.#admitPods(template as Pod, count)
     if (ref === resources.PODS) return [pods]
@@ -134,7 +134,7 @@ export class NamespaceAdmission {
 
   #admitPods(template: Pod, count: number): Admitted {
     const object = withLimitDefaults(podStrategy.defaults(template), this.ranges)
-    const labels = this.#survey.find('Namespace', this.namespace)?.metadata.labels
+    const labels = this.#appIndex.find('Namespace', this.namespace)?.metadata.labels
     const { enforce } = securityPolicyOf(labels)
     const insecure = formatViolations(securityViolations(enforce, object))
     const reasons = [

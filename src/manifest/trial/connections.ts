@@ -5,22 +5,27 @@ import type { Ingress, NetworkPolicy } from '#engine/api/generated/networking-v1
 import type { Direction } from '#engine/api/networking/network-policies'
 import { keyOf } from '#engine/api/object'
 import type { App, Plan } from '../additions/addition'
+import { AppIndex } from '../additions/app-index'
 import { append } from '../additions/draft'
 import { ingressControllerOf } from '../additions/ingress-controller'
 import {
-  type PlannedConnection,
   connectionsThrough,
   evaluate,
+  type PlannedConnection,
   type PolicyPeer,
   peerItem,
   selectsByLabel,
 } from '../additions/policies'
-import { AppIndex } from '../additions/survey'
 import { applyPlan, withAdjustment, withWarnings } from './edit-plan'
 
 const directions: readonly Direction[] = ['ingress', 'egress']
 const dnsLabels = { 'k8s-app': 'kube-dns' }
-const dns: PolicyPeer = { name: 'DNS', namespace: 'kube-system', labels: dnsLabels, selector: dnsLabels }
+const dns: PolicyPeer = {
+  name: 'DNS',
+  namespace: 'kube-system',
+  labels: dnsLabels,
+  selector: dnsLabels,
+}
 
 /** A call to a Service, with the connections that it needs. */
 interface Call {
@@ -29,40 +34,40 @@ interface Call {
 }
 
 /** Yields the calls that the workloads' configuration names, and those of the Ingresses. */
-function* callsOf(survey: AppIndex): Generator<Call> {
-  for (const from of survey.workloads) {
-    for (const { service, port } of survey.callsOf(from)) {
+function* callsOf(appIndex: AppIndex): Generator<Call> {
+  for (const from of appIndex.workloads) {
+    for (const { service, port } of appIndex.callsOf(from)) {
       const lookup = { from, to: dns, port: 53, protocol: 'UDP' }
       yield {
         service,
-        connections: [...connectionsThrough(survey, service, { from, port }), lookup],
+        connections: [...connectionsThrough(appIndex, service, { from, port }), lookup],
       }
     }
   }
-  for (const ingress of survey.all<Ingress>('Ingress')) {
-    const from = ingressControllerOf(survey, ingress)
+  for (const ingress of appIndex.all<Ingress>('Ingress')) {
+    const from = ingressControllerOf(appIndex, ingress)
     for (const { backend } of ingress.spec?.rules?.flatMap(({ http }) => http?.paths ?? []) ?? []) {
       const { name = '', port } = backend?.service ?? {}
-      const service = survey.find<Service>('Service', name, ingress.metadata.namespace)
+      const service = appIndex.find<Service>('Service', name, ingress.metadata.namespace)
       if (!service) continue
       yield {
         service,
-        connections: connectionsThrough(survey, service, { from, port: port?.number }),
+        connections: connectionsThrough(appIndex, service, { from, port: port?.number }),
       }
     }
   }
 }
 
 /** Returns the ends of the app's connections at which a policy drops them, each by an ID. */
-function blockedEnds(survey: AppIndex) {
+function blockedEnds(appIndex: AppIndex) {
   const blocked = new Map<string, { connection: PlannedConnection; direction: Direction }>()
-  if (survey.all('NetworkPolicy').length === 0) return blocked
-  for (const { service, connections } of callsOf(survey)) {
+  if (appIndex.all('NetworkPolicy').length === 0) return blocked
+  for (const { service, connections } of callsOf(appIndex)) {
     for (const connection of connections) {
       const { from, to, port } = connection
       const id = [from?.namespace, from?.name, keyOf(service), to.name, port].join(' ')
       for (const direction of directions) {
-        if (!evaluate(survey, connection, direction).isAllowed)
+        if (!evaluate(appIndex, connection, direction).isAllowed)
           blocked.set(`${id} ${direction}`, { connection, direction })
       }
     }
@@ -71,7 +76,11 @@ function blockedEnds(survey: AppIndex) {
 }
 
 /** Returns a rule that allows a connection, and its note. */
-function ruleFor({ to, port, protocol }: PlannedConnection, from: PolicyPeer, direction: Direction) {
+function ruleFor(
+  { to, port, protocol }: PlannedConnection,
+  from: PolicyPeer,
+  direction: Direction,
+) {
   if (direction === 'ingress') {
     const rule = { from: [peerItem(from, to.namespace)] }
     return { rule, text: `Lets ${from.name} call these pods` }
@@ -96,10 +105,10 @@ export function allowNewConnections(app: App, original: Plan): Plan {
   for (const [id, { connection, direction }] of blockedEnds(new AppIndex(applyPlan(app, plan)))) {
     if (blockedBefore.has(id)) continue
     // A rule for an earlier connection may have allowed this one too.
-    const survey = new AppIndex(applyPlan(app, plan))
-    const { policies, isAllowed } = evaluate(survey, connection, direction)
+    const appIndex = new AppIndex(applyPlan(app, plan))
+    const { policies, isAllowed } = evaluate(appIndex, connection, direction)
     if (isAllowed) continue
-    const policy = policies.find((one) => selectsByLabel(one) && survey.app.file.includes(one))
+    const policy = policies.find((one) => selectsByLabel(one) && appIndex.app.file.includes(one))
     if (!policy || !connection.from) {
       plan = withWarnings(plan, [warningOf(connection, policies[0]!)])
       continue
@@ -108,7 +117,7 @@ export function allowNewConnections(app: App, original: Plan): Plan {
     const rules = policy.spec[direction]
     const [edit] = append(['spec', direction], rules, rule)
     const note = { text, path: ['spec', direction, rules?.length ?? 0] }
-    plan = withAdjustment(app, plan, { ...edit!, object: survey.app.file.indexOf(policy), note })
+    plan = withAdjustment(app, plan, { ...edit!, object: appIndex.app.file.indexOf(policy), note })
   }
   return plan
 }

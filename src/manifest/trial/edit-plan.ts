@@ -2,7 +2,7 @@
 import type { KubeObject } from '#engine/api/object'
 import { jsonEqual } from '#engine/std/json-equal'
 import { withField } from '#engine/std/plain-object'
-import type { App, FieldEdit, PlanPath, FieldPlace, Plan } from '../additions/addition'
+import type { App, FieldEdit, FieldPlace, Plan, PlanPath } from '../additions/addition'
 
 /** A value that a trial sets in a plan, with the note that says why. */
 export interface Adjustment extends FieldEdit, FieldPlace {

@@ -11,8 +11,8 @@ import { DEPLOYMENTS } from '#engine/api/resources'
 import { fenceposts } from '#engine/api/workloads/fenceposts'
 import { amountsOf } from '#engine/api/workloads/pod-resources'
 import { typeOf } from '#engine/explain/references/object-type'
-import type { AppIndex } from '../additions/survey'
-import { type NamespaceAdmission, type Admitted, validObjects } from './admission'
+import type { AppIndex } from '../additions/app-index'
+import { type Admitted, type NamespaceAdmission, validObjects } from './admission'
 
 /** The time matters only for pods that are being deleted, and a trial has none. */
 const now = 0
@@ -31,16 +31,16 @@ function withUsage(quotas: readonly ResourceQuota[], admitted: readonly Admitted
 
 /** The quotas of one namespace, charged with all its objects but those that a plan writes. */
 export class Quotas {
-  readonly #survey: AppIndex
+  readonly #appIndex: AppIndex
   readonly #admission: NamespaceAdmission
   readonly #quotas: readonly ResourceQuota[]
 
-  constructor(survey: AppIndex, admission: NamespaceAdmission, written: readonly KubeObject[]) {
-    this.#survey = survey
+  constructor(appIndex: AppIndex, admission: NamespaceAdmission, written: readonly KubeObject[]) {
+    this.#appIndex = appIndex
     this.#admission = admission
     const { namespace } = admission
-    const quotas = validObjects<ResourceQuota>(survey, 'ResourceQuota', namespace)
-    const others = quotas.length === 0 ? [] : survey.inNamespace(namespace)
+    const quotas = validObjects<ResourceQuota>(appIndex, 'ResourceQuota', namespace)
+    const others = quotas.length === 0 ? [] : appIndex.inNamespace(namespace)
     const admitted = others
       .filter((object) => !written.includes(object) && !this.#isCountedElsewhere(object))
       .flatMap((object) => this.#withOldPods(admission.admit(object)).at(-1) ?? [])
@@ -73,7 +73,7 @@ export class Quotas {
   #isCountedElsewhere(object: KubeObject): boolean {
     const { name, namespace = '', ownerReferences = [] } = object.metadata
     const hasOwner = ownerReferences.some(({ kind, name }) =>
-      this.#survey.find(kind, name, namespace),
+      this.#appIndex.find(kind, name, namespace),
     )
     const isOfSet = (set: StatefulSet) =>
       set.spec?.volumeClaimTemplates?.some(({ metadata }) =>
@@ -81,9 +81,9 @@ export class Quotas {
       )
     switch (typeOf(object)) {
       case 'PersistentVolumeClaim':
-        return this.#survey.all<StatefulSet>('StatefulSet', namespace).some(isOfSet)
+        return this.#appIndex.all<StatefulSet>('StatefulSet', namespace).some(isOfSet)
       case 'Job':
-        return hasOwner || !!this.#survey.live(object as Job)?.status?.completionTime
+        return hasOwner || !!this.#appIndex.live(object as Job)?.status?.completionTime
       default:
         return hasOwner
     }
@@ -96,7 +96,7 @@ export class Quotas {
   #withOldPods(admitted: readonly Admitted[]): readonly (readonly Admitted[])[] {
     const [own, pods] = admitted
     const deployment = own?.object as Deployment
-    const live = own?.ref === DEPLOYMENTS && pods?.count && this.#survey.live(deployment)
+    const live = own?.ref === DEPLOYMENTS && pods?.count && this.#appIndex.live(deployment)
     if (!live || fenceposts(deployment).unavailable > 0) return [admitted]
     const [, oldPods] = this.#admission.admit(live)
     if (!oldPods?.count || semanticEqual(oldPods.object, pods.object)) return [admitted]

@@ -1,7 +1,7 @@
 // Tries an addition with the engine's own rules before it is written.
 import type { KubeObject } from '#engine/api/object'
 import type { App, Plan } from '../additions/addition'
-import { AppIndex } from '../additions/survey'
+import { AppIndex } from '../additions/app-index'
 import type { TriedPlan } from '../protocol'
 import { NamespaceAdmission } from './admission'
 import { allowNewConnections } from './connections'
@@ -25,10 +25,10 @@ export function tryPlan(app: App, plan: Plan): TriedPlan {
   const olds = written.flatMap(({ old }) => old ?? [])
   // A connection may also add a Service in another namespace, so each namespace has its own judge.
   const namespaces = new Set(written.map(({ object }) => object.metadata.namespace ?? ''))
-  const survey = new AppIndex(app)
+  const appIndex = new AppIndex(app)
   const judges = [...namespaces].map((namespace) => {
-    const admission = new NamespaceAdmission(survey, namespace)
-    return { admission, quotas: new Quotas(survey, admission, olds) }
+    const admission = new NamespaceAdmission(appIndex, namespace)
+    return { admission, quotas: new Quotas(appIndex, admission, olds) }
   })
   const reasonsOf = (objects: readonly KubeObject[]) =>
     judges.flatMap(({ admission, quotas }) => {

@@ -1,6 +1,6 @@
 // Adds, replaces and removes an entry of a block collection.
 import { isCollection, isMap } from 'yaml'
-import { columnOf, type YamlEntry, entryEnd, entryStart, keysOf, nodeOf } from './entries'
+import { columnOf, entryEnd, entryStart, keysOf, nodeOf, type YamlEntry } from './entries'
 import { indented, joinLines } from './new-text'
 import {
   COMMENT_OR_BLANK,

@@ -2,7 +2,7 @@
 import { isCollection, isMap, isNode, isScalar } from 'yaml'
 import type { FieldEdit, PlanPath } from '../additions/addition'
 import { insertInBlock, removeFromBlock, replaceInBlock } from './block-splices'
-import { type Collection, type YamlEntry, entriesAlong, keysOf, nodeOf } from './entries'
+import { type Collection, entriesAlong, keysOf, nodeOf, type YamlEntry } from './entries'
 import { indexOfNewField } from './field-order'
 import type { FileStyle } from './file-style'
 import { insertInFlow, ownIndent, removeFromFlow } from './flow-splices'

@@ -1,5 +1,5 @@
 // Adds and removes an entry of a flow collection, which is also what JSON consists of.
-import { type YamlEntry, entryEnd, entryStart } from './entries'
+import { entryEnd, entryStart, type YamlEntry } from './entries'
 import {
   COMMENT_OR_BLANK,
   isFirstInLine,

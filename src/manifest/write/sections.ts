@@ -27,7 +27,9 @@ const HEADING = /^(\s*$|#(?! {2})|%)/
  * Returns what stands above the first document's `---`, and a section for each YAML document.
  * Undefined if the text exceeds a manifest's limits, or has an object that only kubectl can read.
  */
-export function sectionsOf(text: string): { header: FileSection; documents: FileSection[] } | undefined {
+export function sectionsOf(
+  text: string,
+): { header: FileSection; documents: FileSection[] } | undefined {
   const { documents, errors } = parseManifest(text)
   if (errors.some(({ range }) => !range)) return undefined
   const trees = yamlDocuments(text)
@@ -85,7 +87,11 @@ export function verified(
 }
 
 /** Undefined unless the section's document has `value` after the splice. */
-export function spliced(section: FileSection, splice: Splice, value: unknown): FileSection | undefined {
+export function spliced(
+  section: FileSection,
+  splice: Splice,
+  value: unknown,
+): FileSection | undefined {
   const { source, start, end } = section
   const text = source.slice(start, splice.start) + splice.text + source.slice(splice.end, end)
   const [before, after] = [linesOf(textOf(section)), linesOf(text)]

@@ -8,9 +8,9 @@ import { lineBreakOf, styleOf } from './file-style'
 import { documentText } from './new-text'
 import { reformatAdvice } from './reformat-advice'
 import {
+  type FileSection,
   hasSeparator,
   isVacant,
-  type FileSection,
   sectionsOf,
   separator,
   textOf,

@@ -10,12 +10,12 @@ import {
   type FieldChecks,
   identifier,
   list,
-  type TeacherNote,
   note,
   type Student,
   type StudentState,
   student,
   studentState,
+  type TeacherNote,
   text,
 } from './state'
 

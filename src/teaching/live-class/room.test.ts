@@ -9,9 +9,13 @@ import {
   STUCK_SECONDS,
   stepsOf,
 } from './room'
-import type { StudentPlace, Student } from './state'
+import type { Student, StudentPlace } from './state'
 
-function student(id: string, changes: Partial<StudentPlace>, { needsHelp = false, isOnline = true } = {}) {
+function student(
+  id: string,
+  changes: Partial<StudentPlace>,
+  { needsHelp = false, isOnline = true } = {},
+) {
   const place: StudentPlace = {
     lesson: { id: 'quorum', title: 'Quorum' },
     step: 0,

@@ -2,7 +2,7 @@
 import { boolean, fields, optional } from '#engine/lab/commands/checks'
 import { ROSTER_MAX } from './limits'
 import type { ClassPolicy } from './messages'
-import { identifier, list, type StudentPlace, type Poll, type Student, student } from './state'
+import { identifier, list, type Poll, type Student, type StudentPlace, student } from './state'
 
 /** A student who has worked on one step for this long counts as stuck. */
 export const STUCK_SECONDS = 180

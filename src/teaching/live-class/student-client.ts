@@ -1,7 +1,7 @@
 // A student's end of the class, in the light page and in the playground.
 import { createStore } from 'zustand/vanilla'
 import { jsonEqual } from '#engine/std/json-equal'
-import { RelayLink, type LinkStatus, type OpenSocket } from './link'
+import { type LinkStatus, type OpenSocket, RelayLink } from './link'
 import type { StudentMembership } from './membership'
 import {
   asToStudent,

@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla'
 import { jsonEqual } from '#engine/std/json-equal'
 import { randomCode } from './code'
-import { RelayLink, type LinkStatus, type OpenSocket } from './link'
+import { type LinkStatus, type OpenSocket, RelayLink } from './link'
 import {
   asToTeacher,
   type ClassInfo,

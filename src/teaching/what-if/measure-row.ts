@@ -1,5 +1,5 @@
 import type { TrialPool } from './pool'
-import type { Experiment, TrialMeasurement, ReportRow } from './report'
+import type { Experiment, ReportRow, TrialMeasurement } from './report'
 import type { Trial } from './trial'
 
 /** Orders outcomes as `--max-outage` does. */

@@ -240,7 +240,8 @@ export interface Report {
   readonly notes: readonly string[]
 }
 
-export const placementsOf = (row: ReportRow): readonly ReportRow[] => (row.milder ? [row, row.milder] : [row])
+export const placementsOf = (row: ReportRow): readonly ReportRow[] =>
+  row.milder ? [row, row.milder] : [row]
 
 export const nameOf = (id: WorkloadId): string => id.slice(id.lastIndexOf('/') + 1)
 

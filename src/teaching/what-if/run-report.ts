@@ -8,8 +8,14 @@ import { groupBy } from '#engine/std/group-by'
 import { jsonEqual } from '#engine/std/json-equal'
 import { measureFixes } from './fixes/measure-fixes'
 import { measureRow } from './measure-row'
-import { type TrialPool, TrialError } from './pool'
-import { type Experiment, type ExperimentKind, isNamed, type Report, type ReportRow } from './report'
+import { TrialError, type TrialPool } from './pool'
+import {
+  type Experiment,
+  type ExperimentKind,
+  isNamed,
+  type Report,
+  type ReportRow,
+} from './report'
 import type { Shortcut } from './shortcut'
 import type { NoReport, Survey, Trial } from './trial'
 import { findWeakSpots } from './weak-spots'
@@ -42,7 +48,10 @@ const sampleSizes: { readonly [kind in ExperimentKind]: number } = {
 }
 
 /** Closing the pool cancels the work. The result then has the rows that were finished. */
-export async function runReport(pool: TrialPool, options: ReportOptions): Promise<Report | NoReport> {
+export async function runReport(
+  pool: TrialPool,
+  options: ReportOptions,
+): Promise<Report | NoReport> {
   const { spec, only = [], dropped = [], onChange } = options
   const survey = await surveyCurrentApp(pool, options)
   if ('refusal' in survey) return survey
@@ -103,8 +112,11 @@ export async function runReport(pool: TrialPool, options: ReportOptions): Promis
   return { ...report, phase: 'done' }
 }
 
-/** The page's visitors keep their address after its app is deleted. The front door then replaces it. */
-async function surveyCurrentApp(pool: TrialPool, options: ReportOptions): Promise<Survey | NoReport> {
+/** The page's visitors keep their address after its app is deleted. The main entrance then replaces it. */
+async function surveyCurrentApp(
+  pool: TrialPool,
+  options: ReportOptions,
+): Promise<Survey | NoReport> {
   const { visit } = options
   const first = await surveyApp(pool, options)
   if (typeof visit !== 'object' || !('refusal' in first) || !first.isUnknownAddress) return first

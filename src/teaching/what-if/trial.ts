@@ -2,7 +2,14 @@
 import type { DirectoryFile } from '#engine/lab/inspections/charts'
 import type { RunHistory } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
-import type { Experiment, TrialMeasurement, VisitOutcome, Report, VisitTarget, WorkloadId } from './report'
+import type {
+  Experiment,
+  Report,
+  TrialMeasurement,
+  VisitOutcome,
+  VisitTarget,
+  WorkloadId,
+} from './report'
 
 export interface AppFiles {
   /** The directories to create on the user's computer. */
@@ -45,7 +52,7 @@ export interface NoReport {
 }
 
 export interface SurveyOptions {
-  /** A URL, or undefined for the app's front door. */
+  /** A URL, or undefined for the app's main entrance. */
   readonly visit: VisitTarget | string | undefined
   /** Command lines that change the app first. */
   readonly lines?: readonly string[]

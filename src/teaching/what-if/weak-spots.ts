@@ -1,9 +1,9 @@
 // Groups the findings of all experiments into weak spots, and ranks them.
 import { groupBy } from '#engine/std/group-by'
 import {
-  type FindingEvidence,
   type Experiment,
   type Finding,
+  type FindingEvidence,
   type Flaw,
   placementsOf,
   type ReportRow,

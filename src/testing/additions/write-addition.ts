@@ -54,7 +54,7 @@ function checkOldLines(before: string, { text, lines }: Written, plan: Plan): vo
   deepStrictEqual(kept, [], 'new lines are missing from the written ones')
 }
 
-/** Appends `suffix` to the values of some blanks, as a user who types would. */
+/** Appends `suffix` to the values of some tab stops, as a user who types would. */
 function fill({ text, places }: Written, isFilled: readonly boolean[], suffix: string): string {
   const lines = text.split('\n')
   const ends = places
@@ -71,22 +71,22 @@ function fill({ text, places }: Written, isFilled: readonly boolean[], suffix: s
 /** Returns the new text, in which the plan's names end with `suffix`. Throws if a check fails. */
 export async function writeAddition(before: string, plan: Plan, suffix: string): Promise<string> {
   const locations = (await draftsOf(before)).flatMap(({ place }) => place ?? [])
-  const blanks = plan.blanks.flatMap(({ places }) =>
+  const tabStops = plan.tabStops.flatMap(({ places }) =>
     places.map((place) => ({ ...place, isName: places[0]?.path.at(-1) === 'name' })),
   )
-  const places = [...blanks, ...plan.notes]
+  const places = [...tabStops, ...plan.notes]
   const written = writePlan({ text: before, locations, plan, places }) ?? fail('nothing is written')
   if ('advice' in written) fail(written.advice)
   ok(!written.places.includes(undefined), 'a note has no line')
   checkMeaning(before, written.text, plan)
   checkOldLines(before, written, plan)
   const change = { before, after: written.text, lines: written.lines }
-  const filled = fill(written, blanks.map(Boolean), '7')
+  const filled = fill(written, tabStops.map(Boolean), '7')
   equal(undoEdit(change, written.text)?.text, before)
   equal(undoEdit(change, filled)?.text, before)
   return fill(
     written,
-    blanks.map(({ isName }) => isName),
+    tabStops.map(({ isName }) => isName),
     suffix,
   )
 }

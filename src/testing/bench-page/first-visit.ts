@@ -8,10 +8,10 @@ import { type Measurement, sized } from '../bench/measurement'
 import { deployment, firstVisitSettings, openBlankPage, runFirstPod } from './open-page'
 import {
   kilobytesOf,
+  type PageVisit,
   phases,
   readyMachine,
   requestsByPhase,
-  type PageVisit,
   visits,
 } from './phase-bytes'
 import { startStaticHost } from './static-host'

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import { startBrowserProcess } from './browser-process'
-import { clickActions, type BrowserDriver, keyActions, viewport } from './driver'
+import { type BrowserDriver, clickActions, keyActions, viewport } from './driver'
 
 /** Firefox turns its updates and telemetry off under BiDi. Without DNS it can reach only loopback. */
 const settings = {

@@ -1,6 +1,6 @@
 // Drives WebKitGTK's MiniBrowser through WebDriver, on a virtual display. It has Safari's engine.
 import { startBrowserProcess } from './browser-process'
-import { clickActions, type BrowserDriver, keyActions, viewport } from './driver'
+import { type BrowserDriver, clickActions, keyActions, viewport } from './driver'
 
 /**
  * Without a GPU, the GTK port's compositor thread sometimes crashes. Safari has another compositor.

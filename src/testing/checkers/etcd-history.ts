@@ -1,4 +1,4 @@
-import type { KeyValue, EtcdEvent } from '#engine/control-plane/etcd/client'
+import type { EtcdEvent, KeyValue } from '#engine/control-plane/etcd/client'
 import { isEqual } from './equal'
 import type { InvariantReporter } from './reporter'
 

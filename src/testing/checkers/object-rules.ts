@@ -4,7 +4,7 @@ import type { Node, PersistentVolumeClaim, Pod, Service } from '#engine/api/gene
 import type { VolumeAttachment } from '#engine/api/generated/storage-v1'
 import { readyCondition } from '#engine/api/machinery/conditions'
 import { controllerOf, type KubeObject } from '#engine/api/object'
-import type { KeyValue, EtcdEvent } from '#engine/control-plane/etcd/client'
+import type { EtcdEvent, KeyValue } from '#engine/control-plane/etcd/client'
 import { type Micros, seconds } from '#engine/sim/time'
 import { checkBinding } from './binding-rules'
 import { isEqual } from './equal'

@@ -1,11 +1,11 @@
 import * as k8s from '@kubernetes/client-node'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import {
+  type ClientSample,
   collectionOf,
   hasSubresource,
   type JsonObject,
   resourceOf,
-  type ClientSample,
   samples,
   splitVersion,
 } from './samples'

@@ -6,11 +6,11 @@ import { decodeBody } from '#engine/api/schema/decode'
 import { everyField } from './every-field'
 import { type DecodedResponse, encodeProtobuf, PROTOBUF, ProtobufClient } from './protobuf-client'
 import {
+  type ClientSample,
   collectionOf,
   hasSubresource,
   type JsonObject,
   resourceOf,
-  type ClientSample,
   samples,
   splitVersion,
 } from './samples'

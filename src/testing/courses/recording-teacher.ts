@@ -11,7 +11,7 @@ import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { playStart, specForStart } from '#teaching/lessons/play/start'
 import { beginAndRead, playMoves, readStatus, waitForStep } from '#teaching/lessons/play/step'
 import { draftLesson, rehearse } from '#teaching/lessons/recording/draft'
-import { type StepBoundary, markRun } from '#teaching/lessons/recording/recording'
+import { markRun, type StepBoundary } from '#teaching/lessons/recording/recording'
 
 export const single = specOf(presets.find(({ id }) => id === 'single')!, 77)
 

@@ -1,4 +1,4 @@
-import type { EtcdClient, KeyValue, EtcdEvent } from '#engine/control-plane/etcd/client'
+import type { EtcdClient, EtcdEvent, KeyValue } from '#engine/control-plane/etcd/client'
 import { Channel, type Task, wait } from '#engine/sim/task'
 import { millis } from '#engine/sim/time'
 import type { EtcdCluster, EtcdTestMember } from './cluster'

@@ -6,7 +6,7 @@ import { configure, handlerForPort } from '#engine/add-ons/coredns/configuration
 import { parseCorefile } from '#engine/add-ons/coredns/corefile'
 import { knownDirectives } from '#engine/add-ons/coredns/directives'
 import { packetOf } from '#engine/add-ons/coredns/packet'
-import { afterReply, type PluginDeps, type DnsQuery } from '#engine/add-ons/coredns/plugin'
+import { afterReply, type DnsQuery, type PluginDeps } from '#engine/add-ons/coredns/plugin'
 import { CorefileError } from '#engine/add-ons/coredns/tokens'
 import { findByPath } from '#engine/api/json-path/evaluate'
 import { JsonPathError } from '#engine/api/json-path/syntax'

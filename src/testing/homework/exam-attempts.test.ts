@@ -7,7 +7,7 @@ import { type LessonResult, serializeResult } from '#teaching/lessons/results/re
 import { checkFile, resultRows, resultsCsv } from '#teaching/lessons/results/result-rows'
 import { parseValidLesson } from '../stored/student'
 import storedProgress from '../stored/testdata/50d60180/progress.json?raw'
-import { resetBrowser, startEngine, HomeworkTab } from './tab'
+import { HomeworkTab, resetBrowser, startEngine } from './tab'
 
 const text = `# Exam: A note
 ### Time: 20m

@@ -10,7 +10,7 @@ import linkText from '../stored/testdata/0.1.0/lesson-link.txt?raw'
 import oldProgress from '../stored/testdata/0.1.0/progress.json?raw'
 import sampleLink from '../stored/testdata/lesson-link-1.txt?raw'
 import sampleProgress from '../stored/testdata/progress-2.json?raw'
-import { resetBrowser, HomeworkTab, until } from './tab'
+import { HomeworkTab, resetBrowser, until } from './tab'
 
 const link = linkText.trim()
 const SCALE = 'kubectl scale deployment board --replicas=2'

@@ -1,7 +1,7 @@
 // A student's experiment differs from the one that a teacher's own lesson describes.
 import { afterAll, beforeEach, expect, it } from 'vitest'
 import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
-import { resetBrowser, HomeworkTab, until } from './tab'
+import { HomeworkTab, resetBrowser, until } from './tab'
 
 const create = 'kubectl create configmap note'
 const text = `# Power
@@ -37,7 +37,9 @@ const expectVerdict = (tab: HomeworkTab, verdict: object) =>
 const shownIn = (tab: HomeworkTab) => tab.code.directionStore(tab.page).getState().shown
 
 it('names the extra actions, and judges the prediction only after a retry', async () => {
-  let tab = await HomeworkTab.open(await encodeLessonHash({ lesson: { text }, hidesSolutions: false }))
+  let tab = await HomeworkTab.open(
+    await encodeLessonHash({ lesson: { text }, hidesSolutions: false }),
+  )
   await tab.solve(`${create}; lab powerOff worker-3`)
   await tab.openStep(1)
   tab.code.answerQuestion(tab.page, 1)
@@ -67,7 +69,9 @@ it('names the extra actions, and judges the prediction only after a retry', asyn
 })
 
 it("compares from the step's start if the link leaves out an earlier solution", async () => {
-  const tab = await HomeworkTab.open(await encodeLessonHash({ lesson: { text }, hidesSolutions: true }))
+  const tab = await HomeworkTab.open(
+    await encodeLessonHash({ lesson: { text }, hidesSolutions: true }),
+  )
   await tab.solve(create)
   await tab.openStep(1)
   await tab.solve('lab powerOff worker-2; lab powerOff worker-1')

@@ -5,7 +5,7 @@ import { type Random, randomStream } from '#engine/sim/random'
 import { sampleOf } from '../../tools/test-run/landing'
 import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'
-import { openTabs, resetBrowser, HomeworkTab, until } from './tab'
+import { HomeworkTab, openTabs, resetBrowser, until } from './tab'
 
 const FIRST_SEED = Number(process.env.KUBARIUM_SEED ?? 1)
 const SEEDS = Number(process.env.KUBARIUM_CASES ?? 8)
@@ -26,37 +26,38 @@ const text = `# Four ConfigMaps\n### Start: minikube\n${STEPS.map(stepText).join
 const link = await encodeLessonHash({ lesson: { text }, hidesSolutions: false })
 
 /** Each action resolves with the tab that is then in front, if that is another one. */
-const actions: { readonly [name: string]: (tab: HomeworkTab, random: Random) => Promise<unknown> } = {
-  openStep: (tab, random) => tab.openStep(random.below(STEPS.length)),
-  stepLink: (tab, random) => tab.follow(`${link}&step=${random.between(1, STEPS.length)}`),
-  reload: (tab) => tab.reload(),
-  async goBack(tab, random) {
-    const { steps = [] } = await tab.run.present.engine.lab.state()
-    await tab.continueFrom(steps[random.below(steps.length)]!.beganAt)
-  },
-  async otherTab(tab) {
-    const other = [...openTabs].find((open) => open !== tab)
-    other?.bringToFront()
-    return other ?? HomeworkTab.open(link)
-  },
-  async prune({ code }) {
-    for (const { id } of await allRuns()) await setRunName(id, '')
-    await code.deleteUnlockedRuns()
-  },
-  async closeAll(tab, random) {
-    for (const open of openTabs) await open.close()
-    if (random.chance(500)) await tab.code.deleteUnlockedRuns()
-    return HomeworkTab.open(link)
-  },
-  async resetCluster(tab) {
-    await tab.code.switchRun(tab.run, {
-      spec: tab.run.present.spec,
-      id: await tab.code.claimNewRunId(),
-    })
-    await until(() => expect(tab.lesson === undefined).toBe(true))
-    await tab.follow(link)
-  },
-}
+const actions: { readonly [name: string]: (tab: HomeworkTab, random: Random) => Promise<unknown> } =
+  {
+    openStep: (tab, random) => tab.openStep(random.below(STEPS.length)),
+    stepLink: (tab, random) => tab.follow(`${link}&step=${random.between(1, STEPS.length)}`),
+    reload: (tab) => tab.reload(),
+    async goBack(tab, random) {
+      const { steps = [] } = await tab.run.present.engine.lab.state()
+      await tab.continueFrom(steps[random.below(steps.length)]!.beganAt)
+    },
+    async otherTab(tab) {
+      const other = [...openTabs].find((open) => open !== tab)
+      other?.bringToFront()
+      return other ?? HomeworkTab.open(link)
+    },
+    async prune({ code }) {
+      for (const { id } of await allRuns()) await setRunName(id, '')
+      await code.deleteUnlockedRuns()
+    },
+    async closeAll(tab, random) {
+      for (const open of openTabs) await open.close()
+      if (random.chance(500)) await tab.code.deleteUnlockedRuns()
+      return HomeworkTab.open(link)
+    },
+    async resetCluster(tab) {
+      await tab.code.switchRun(tab.run, {
+        spec: tab.run.present.spec,
+        id: await tab.code.claimNewRunId(),
+      })
+      await until(() => expect(tab.lesson === undefined).toBe(true))
+      await tab.follow(link)
+    },
+  }
 
 beforeEach(resetBrowser)
 afterAll(resetBrowser)

@@ -9,7 +9,7 @@ import type { LessonRevision } from '#teaching/lessons/revisions'
 import { parseValidLesson } from '../stored/student'
 import text from '../stored/testdata/lesson-vary.md?raw'
 import progress from '../stored/testdata/progress-3.json?raw'
-import { resetBrowser, startEngine, HomeworkTab, until } from './tab'
+import { HomeworkTab, resetBrowser, startEngine, until } from './tab'
 
 /** It has no `Vary`, one goal less, and its choices in another order and wording. */
 const earlierText = `# Fix it: shop has no note

@@ -5,7 +5,7 @@ import path from 'node:path'
 import type { FunctionComponent } from 'react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { builtinEnvironments } from 'vitest/runtime'
-import { defaultSpec } from '../../lab/spec/spec'
+import { defaultSpec } from '#engine/lab/spec/spec'
 import { changedFiles, readHowTos, relocate, root } from './how-to'
 import { loadProduct } from './load-product'
 

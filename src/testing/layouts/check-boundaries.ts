@@ -1,7 +1,7 @@
-// Checks the frames of namespaces, and the cluster's edge with its doors.
+// Checks the frames of namespaces, and the cluster's edge with its edge ports.
 
 import { contains, inflate, type Point, type Rect } from '../../ui/base/rect'
-import { doorRect } from '../../ui/stage/layout/edge'
+import { edgePortRect } from '../../ui/stage/layout/edge'
 import { balancerKey, VISITORS } from '../../ui/stage/layout/service-row'
 import { trafficWire, type WireEnd } from '../../ui/stage/layout/traffic-wires'
 import { entranceWire } from '../../ui/stage/layout/wires'
@@ -39,8 +39,8 @@ export function* checkFrames({ layout, boxes, namespaces }: Picture): Iterable<s
   }
 }
 
-/** Whether a card lies on the edge, and so is a door by itself. */
-const isDoor = ({ scene, layout }: Picture, id: string): boolean =>
+/** Whether a card lies on the edge, and so is an edge port by itself. */
+const isEdgePort = ({ scene, layout }: Picture, id: string): boolean =>
   scene.balancers.includes(id) || (!!layout.rows && id.startsWith(balancerKey('')))
 
 function belongsOutside({ scene }: Picture, id: string): boolean {
@@ -57,7 +57,7 @@ export function* checkEdge(picture: Picture): Iterable<string> {
   if (you && layout.edge && covers(you, layout.control)) yield 'You is in the control plane'
   if (!layout.edge) return
   for (const { type, id, rect } of boxes) {
-    if (type === 'label' || isDoor(picture, id)) continue
+    if (type === 'label' || isEdgePort(picture, id)) continue
     if (belongsOutside(picture, id)) {
       if (covers(rect, layout.edge)) yield `${id} isn't outside the edge`
     } else if (!isInside(rect, layout.edge)) yield `${id} isn't inside the edge`
@@ -102,31 +102,34 @@ function* wiresOf({ layout, scene, boxes }: Picture): Iterable<[string, string, 
       if (from !== to) yield [from.id, to.id, route(from, to)]
   const [client = '', balancer] = [scene.clients[0], scene.balancers[0]]
   yield [client, balancer ?? client, layout.clientWire]
-  for (const id of layout.apiDoor ? (scene.workerMasters ?? scene.masters) : []) {
+  for (const id of layout.apiEndpoint ? (scene.workerMasters ?? scene.masters) : []) {
     const master = cardOf(id)
-    if (master) yield [client, id, entranceWire(layout, layout.apiDoor!, master)]
+    if (master) yield [client, id, entranceWire(layout, layout.apiEndpoint!, master)]
   }
   const master = (scene.workerMasters ?? scene.masters)[0]
-  for (const { id, rect, node } of layout.apiDoor ? pods : [])
+  for (const { id, rect, node } of layout.apiEndpoint ? pods : [])
     yield [client, id, forwardPath(layout, { master, node, pod: rect })]
 }
 
-export function* checkDoors(picture: Picture): Iterable<string> {
+export function* checkEdgePorts(picture: Picture): Iterable<string> {
   const { layout, scene, boxes } = picture
   if (!layout.edge) return
-  const doors = new Map<string, Rect>()
-  const onEdge = boxes.find(({ id }) => id.startsWith(balancerKey('')) && isDoor(picture, id))?.rect
+  const edgePorts = new Map<string, Rect>()
+  const onEdge = boxes.find(
+    ({ id }) => id.startsWith(balancerKey('')) && isEdgePort(picture, id),
+  )?.rect
   for (const { id, rect } of boxes.filter(({ id }) => belongsOutside(picture, id))) {
     if (id === 'provider') continue
-    const card = scene.clients.includes(id) ? layout.apiDoor : onEdge
-    const door = card ?? doorRect(layout, rect, 'node port 30080 on any worker')
+    const card = scene.clients.includes(id) ? layout.apiEndpoint : onEdge
+    const edgePort = card ?? edgePortRect(layout, rect, 'node port 30080 on any worker')
     for (const box of boxes)
-      if (door !== box.rect && covers(door, box.rect)) yield `the door of ${id} covers ${box.id}`
-    doors.set(id, inflate(door, TOLERANCE))
+      if (edgePort !== box.rect && covers(edgePort, box.rect))
+        yield `the door of ${id} covers ${box.id}`
+    edgePorts.set(id, inflate(edgePort, TOLERANCE))
   }
-  if (layout.apiDoor) doors.set('', inflate(layout.apiDoor, TOLERANCE))
+  if (layout.apiEndpoint) edgePorts.set('', inflate(layout.apiEndpoint, TOLERANCE))
   for (const [from, to, points] of wiresOf(picture))
     for (const { x, y } of crossingsOf(points, layout.edge))
-      if (!contains(doors.get(from), x, y) && !contains(doors.get(to), x, y))
+      if (!contains(edgePorts.get(from), x, y) && !contains(edgePorts.get(to), x, y))
         yield `the wire from ${from} to ${to} crosses the edge beside a door`
 }

@@ -3,7 +3,7 @@
 import { distance, type Rect } from '../../ui/base/rect'
 import { estimateWidth } from '../../ui/stage/layout/sizes'
 import { WAITING } from '../../ui/stage/pods/pod-index'
-import { checkDoors, checkEdge, checkFrames } from './check-boundaries'
+import { checkEdge, checkEdgePorts, checkFrames } from './check-boundaries'
 import { EXEMPTIONS, type PictureRule } from './exemptions'
 import { covers, isInside, TOLERANCE } from './geometry'
 import type { Box, Picture } from './picture'
@@ -81,7 +81,7 @@ const CHECKS: Record<PictureRule, Check> = {
   },
   PC7: checkFrames,
   PC8: checkEdge,
-  PC9: checkDoors,
+  PC9: checkEdgePorts,
 }
 
 /** Returns a line for each violation. `before` is the same case without its fault. */

@@ -21,7 +21,7 @@ it("PC5 a port-forward's wire passes a master and its pod's machine, and crosses
     const master = nearestMaster(layout, scene.workerMasters ?? scene.masters) ?? ''
     for (const { rect, pods } of boxes) {
       const node = pods?.[0]?.location ?? ''
-      if (!layout.apiDoor || !layout.machines.has(node)) continue
+      if (!layout.apiEndpoint || !layout.machines.has(node)) continue
       wireCount++
       const points = forwardPath(layout, { master, node, pod: rect })
       const passed = [master, node].filter((id) => layout.machines.has(id))

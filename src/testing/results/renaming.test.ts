@@ -6,9 +6,9 @@ import { writeOf } from '#engine/client/causes'
 import type { IndexedObjects } from '#engine/explain/diagnosis/object-store'
 import { EffectReader } from '#engine/explain/effects/effect-reader'
 import { ActionGroup } from '#engine/explain/results/action-group'
-import { podAccount } from '#engine/explain/results/pod-account'
-import { isLoss } from '#engine/explain/results/turnover'
-import { selectLead } from '#engine/explain/statements/select'
+import { isLoss } from '#engine/explain/results/pod-churn'
+import { summarizePods } from '#engine/explain/results/pod-statements'
+import { selectResultLine } from '#engine/explain/statements/select'
 import { statementsOf } from '#engine/explain/statements/statement'
 import type { CauseStep } from '#engine/sim/causes'
 import { randomStream } from '#engine/sim/random'
@@ -57,16 +57,16 @@ function selectionOf(steps: readonly CauseStep[]) {
     if (pod?.kind === 'Pod') pods.set(keyOf(pod), write?.after)
     for (const effect of reader.read(step)) {
       group.addEffect(effect, step.action, pod)
-      if (isLoss(pod, effect)) group.turnover.addLoss(pod, step.time)
+      if (isLoss(pod, effect)) group.churn.addLoss(pod, step.time)
     }
   }
   const statements = statementsOf([
-    ...group.turnover.losses(objects),
-    ...group.turnover.replacements({ micros: seconds(1) }, objects),
-    ...podAccount(group, { counted: [], diagnosis: { entries: [] }, namesToleration: false })
+    ...group.churn.losses(objects),
+    ...group.churn.replacements({ micros: seconds(1) }, objects),
+    ...summarizePods(group, { counted: [], diagnosis: { entries: [] }, namesToleration: false })
       .statements,
   ])
-  const { headline, detail } = selectLead(statements)
+  const { headline, detail } = selectResultLine(statements)
   const figures = statements.map((one) =>
     JSON.stringify(one)
       .match(/"(kind|claims|reason)":"[a-z]\w*"|"count":\d+/g)

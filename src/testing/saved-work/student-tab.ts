@@ -11,7 +11,7 @@ import { Run } from '../../ui/session/owners/run'
 import type { Session } from '../../ui/session/owners/session'
 import { pageFixture, sessionFixture } from '../../ui/session/owners/session-fixture'
 import type { RunStart } from '../../ui/session/runs/run-start'
-import { type ReadFilesRequest, homeOf, inspectHome } from './home-files'
+import { homeOf, inspectHome, type ReadFilesRequest } from './home-files'
 import { loadCode, type PageCode } from './page-code'
 import { marksIn, StudentEditing } from './student-editing'
 

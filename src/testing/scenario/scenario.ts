@@ -292,7 +292,7 @@ export class Scenario {
   }
 
   /**
-   * Runs an action whose read-only requests are served by a separate event loop (the mirror), so
+   * Runs an action whose read-only requests are served by a separate event loop (the read-only loop), so
    * that they don't affect the run.
    */
   runReadOnly<T>(action: () => T): T {

@@ -49,7 +49,7 @@ export class WatchedView<T extends KubeObject> {
   }
 
   #retryLater(): void {
-    this.#outside().env.mirror.clock.after(retryMicros, () => this.#listOrWatch(), 'view.retry')
+    this.#outside().env.readOnly.clock.after(retryMicros, () => this.#listOrWatch(), 'view.retry')
   }
 
   #list(): void {

@@ -47,6 +47,8 @@ it('restores its run, fails a new command, and then replays both exactly', async
 
 it('restores a later run, in which only the marked commands succeed', async () => {
   const session = await open(parse(read('run-guesses.json')))
-  expect(await new SimulatedUser(session).output('kubectl exec app -- ls /tmp')).toBe('done\nrefused')
+  expect(await new SimulatedUser(session).output('kubectl exec app -- ls /tmp')).toBe(
+    'done\nrefused',
+  )
   session.close()
 })

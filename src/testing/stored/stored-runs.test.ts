@@ -3,7 +3,12 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { type RunInput, type RecordedRun, type RunHistory, withoutHistory } from '#engine/lab/runs/run'
+import {
+  type RecordedRun,
+  type RunHistory,
+  type RunInput,
+  withoutHistory,
+} from '#engine/lab/runs/run'
 import { parseRun, serializeRun } from '#engine/lab/runs/run-file'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '#engine/lab/spec/spec'
 import { seconds } from '#engine/sim/time'
@@ -153,7 +158,9 @@ describe('the outcome of a run', () => {
   it('is not repaired when the replay reproduces it', async () => {
     const session = await start({ ...defaultSpec, masters: 1, workers: 1 })
     const exported = 'kubectl create cm a; kubectl get cm a -o yaml > a.yaml'
-    await new SimulatedUser(session).output(`${exported}; kubectl delete cm a; kubectl apply -f a.yaml`)
+    await new SimulatedUser(session).output(
+      `${exported}; kubectl delete cm a; kubectl apply -f a.yaml`,
+    )
     const run = await session.run()
     const again = await restore(run)
     expect((await again.run()).traceHash).toBe(run.traceHash)
@@ -195,7 +202,9 @@ it("replays an exam cluster exactly, and restores root's files without the histo
   const replayed = await start(run.spec, run)
   expect((await replayed.run()).traceHash).toBe(run.traceHash)
   const restored = await start(run.spec, withoutHistory(run, targetOf(run)))
-  expect(await new SimulatedUser(restored).output('cat /root/a/b .vimrc')).toMatch(/^controlplane\nset et/)
+  expect(await new SimulatedUser(restored).output('cat /root/a/b .vimrc')).toMatch(
+    /^controlplane\nset et/,
+  )
   for (const item of [session, replayed, restored]) item.close()
 })
 
@@ -231,7 +240,9 @@ it('restores the copy of a real cluster, with its stand-ins and disks', async ()
   const sample = parse(fs.readFileSync(path.join(testdata, 'run-copy.json'), 'utf8'))
   const session = await restore(sample)
   expect(await problemsOf(session)).toEqual([])
-  expect(await new SimulatedUser(session).output('kubectl logs -n shop db-0')).toContain('stands in for it')
+  expect(await new SimulatedUser(session).output('kubectl logs -n shop db-0')).toContain(
+    'stands in for it',
+  )
   session.close()
 })
 
@@ -282,9 +293,9 @@ it("restores Killercoda's network device and pod addresses", async () => {
   const run = parse(fs.readFileSync(path.join(testdata, 'run-killercoda.json'), 'utf8'))
   const session = await restore(run, { ...run.spec, seed: 7 })
   expect(await problemsOf(session)).toEqual([])
-  expect(await new SimulatedUser(session).output('ip -br addr; kubectl get pod web -o wide')).toMatch(
-    /enp1s0.*192\.168\.128\./s,
-  )
+  expect(
+    await new SimulatedUser(session).output('ip -br addr; kubectl get pod web -o wide'),
+  ).toMatch(/enp1s0.*192\.168\.128\./s)
   session.close()
 })
 
@@ -292,7 +303,9 @@ it("restores a run whose Ingress started the demo's late controllers", async () 
   const run = parse(fs.readFileSync(path.join(testdata, 'run-late-add-ons.json'), 'utf8'))
   const session = await restore(run)
   expect(await problemsOf(session)).toEqual([])
-  expect(await new SimulatedUser(session).output('kubectl get ingress web')).toContain('192.168.0.80')
+  expect(await new SimulatedUser(session).output('kubectl get ingress web')).toContain(
+    '192.168.0.80',
+  )
   session.close()
 })
 

@@ -4,7 +4,7 @@ import type { Service } from '#engine/api/generated/core-v1'
 import { DEPLOYMENTS, SERVICES } from '#engine/api/resources'
 import type { Random } from '#engine/sim/random'
 import type { Scenario } from '../scenario/scenario'
-import { type SwarmFault, randomDuration, tryCommand } from './faults'
+import { randomDuration, type SwarmFault, tryCommand } from './faults'
 import { anyStoredObject, patchRequest, type WorkloadAction } from './workload'
 
 function anyInstance(c: Scenario, random: Random, prefix: string): string {

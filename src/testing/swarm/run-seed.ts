@@ -30,7 +30,7 @@ import { nameOf, StoredObjects } from '../checkers/stored-objects'
 import { checkerTls } from '../etcd/peers'
 import { type Scenario, scenario } from '../scenario/scenario'
 import { cloudActions, cloudFaults } from './cloud'
-import { type SwarmFault, faults, healAll } from './faults'
+import { faults, healAll, type SwarmFault } from './faults'
 import { MemberReplacement } from './member-replacement'
 import { RandomOperator } from './operator-faults'
 import { Registers } from './registers'
@@ -157,7 +157,9 @@ class SwarmRun {
       ...(masters >= 3 && !hosted && seed % 4 !== 0 ? [replaceMember] : []),
       ...(hosted
         ? []
-        : Array<SwarmFault>(operatorWeights[seed % operatorWeights.length]!).fill(this.#operator.fault)),
+        : Array<SwarmFault>(operatorWeights[seed % operatorWeights.length]!).fill(
+            this.#operator.fault,
+          )),
     ]
     this.#actions = [
       ...randomHalf(workloadActions),

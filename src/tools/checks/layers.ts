@@ -342,7 +342,7 @@ const uiLayers = [
   [
     'stage',
     'editor',
-    'follow',
+    'explain-panel',
     'lessons',
     'join',
     'inspector',

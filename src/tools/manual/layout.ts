@@ -28,7 +28,10 @@ function navigation(page: ManualPage, index: ManualPage): string {
   return groups.join('\n')
 }
 
-export function layOut(page: ManualPage, { index, version, scriptUrl, styleUrl }: ManualSite): string {
+export function layOut(
+  page: ManualPage,
+  { index, version, scriptUrl, styleUrl }: ManualSite,
+): string {
   const root = rootFrom(page.url)
   return `<!doctype html>
 <html lang="en">

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process'
 import { ensureDependencies } from '../build/install.ts'
 import { root } from '../project-files.ts'
-import { type TestCounts, startBuild, steps } from './test-steps.ts'
+import { startBuild, steps, type TestCounts } from './test-steps.ts'
 import type { TestTier } from './tiers.ts'
 
 await ensureDependencies()

@@ -21,7 +21,7 @@ import { storyStore } from '../session/teaching/story-state'
 import { useExampleLinks } from './example/example-links'
 import { AppShell } from './shell'
 
-const StoryDriver = lazyComponent(() => import('../follow/story-driver'))
+const StoryDriver = lazyComponent(() => import('../explain-panel/story-driver'))
 const LessonDriver = lazyComponent(() => import('../lessons/lesson-driver'))
 
 /** The crash of a session's engine. `failure` is undefined while the engine runs. */

@@ -44,10 +44,10 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
   // The user watches the browser like the stage, so it stops no skip.
   const open = panels.get().filter((panel) => panel !== 'browser')
   if (document.hidden && !hasClient && !open.includes('terminal') && isOnlyDemo(session)) {
-    return { holdsBeats: false, skipsWaits: 'never', isAsleep: true }
+    return { holdsAutoPauses: false, skipsWaits: 'never', isAsleep: true }
   }
   if (!auto.getState().isOn || hidesExplanations(spoilers.getState())) {
-    return { holdsBeats: false, skipsWaits: 'never', isInLesson }
+    return { holdsAutoPauses: false, skipsWaits: 'never', isInLesson }
   }
   const isBusy =
     hasClient ||
@@ -59,13 +59,14 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
       : open.some((panel) => panel !== workTab(open) && isPanelShown(session.page, panel, open)))
   const isCovered = small.matches() && !isInLesson && open.some((panel) => panel !== 'terminal')
   // On a phone, the editor uncovers the stage only when its Apply has succeeded.
-  const defersBeats = isCovered && applying.get().length > 0
-  const hasStage = !document.hidden && (!isCovered || defersBeats) && !view.getState().tablesOpen
+  const defersAutoPauses = isCovered && applying.get().length > 0
+  const hasStage =
+    !document.hidden && (!isCovered || defersAutoPauses) && !view.getState().tablesOpen
   // A held clock would also hold the page that the user is watching.
   const isReloading = sources.lab.get()?.browser?.keepsReloading === true
   return {
-    holdsBeats: hasStage && !hasClient && !isReloading && !open.includes('follow'),
-    defersBeats,
+    holdsAutoPauses: hasStage && !hasClient && !isReloading && !open.includes('follow'),
+    defersAutoPauses,
     skipsWaits: isBusy ? 'onRequest' : 'always',
     awaitsTeacher: sources.presenter.getState().on,
     ...(openLesson &&
@@ -89,7 +90,7 @@ export function paceSession(session: Session): () => void {
   const onInput = (event: Event) => {
     const isKey = event instanceof KeyboardEvent
     const { isHeld, wait } = autoOf(session)
-    // Pausing keeps the beat on the stage.
+    // Pausing keeps the auto-pause on the stage.
     const isPause = isKey ? event.key === ' ' : sources.input.getState().isPointerOnPause
     if (wait || (isHeld && !isPause)) engine.lab.pace({ type: 'interrupt' })
     if (!isKey) sources.input.setState({ typedAtMs: Number.NEGATIVE_INFINITY })
@@ -103,6 +104,6 @@ export function paceSession(session: Session): () => void {
   return () => {
     controller.abort()
     for (const unsubscribe of unsubscribes) unsubscribe()
-    configure({ holdsBeats: false, skipsWaits: 'never' })
+    configure({ holdsAutoPauses: false, skipsWaits: 'never' })
   }
 }

@@ -1,7 +1,7 @@
 import '../editor/editor.css'
 import { useEffect, useState } from 'react'
 import { lazyComponent } from '../base/loading/lazy-component'
-import { awaitedStore } from '../editor/awaited/awaited'
+import { commandEditStore } from '../editor/command-edits/command-edits'
 import ExamScreen from '../lessons/exam/exam-screen'
 import { MessageList } from '../narrator/message-row'
 import TerminalPanel from '../terminal/terminal-panel'
@@ -17,7 +17,7 @@ const EditorPanel = lazyComponent(() =>
 export default function ExamWorkspace() {
   const [isReviewLoaded, setIsReviewLoaded] = useState(false)
   useEffect(() => void loadExamReview().then(() => setIsReviewLoaded(true)), [])
-  const editor = awaitedStore.use(({ awaited }) => awaited.length > 0) && (
+  const editor = commandEditStore.use(({ edits }) => edits.length > 0) && (
     <Lazy what="The editor" fallback={null}>
       <div className="panel editor-panel">
         <EditorPanel isInFront />

@@ -23,7 +23,7 @@ import {
 import { presenterStore } from '../session/view/presenter-mode'
 import { select, uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
-import { TOOLS } from './desk/tools'
+import { TOOLS } from './window-layout/tools'
 
 /** The open panels, the latest last. */
 export const openPanelsOf = perSession((session) => {

@@ -62,7 +62,7 @@ function useStandstill(isAside: boolean): void {
   const { engine } = useRun((run) => run.present)
   useEffect(() => {
     if (!isAside) return undefined
-    const options = { type: 'configure', holdsBeats: false, skipsWaits: 'never' } as const
+    const options = { type: 'configure', holdsAutoPauses: false, skipsWaits: 'never' } as const
     engine.lab.pace({ ...options, isSetAside: true })
     return () => engine.lab.pace(options)
   }, [engine, isAside])

@@ -26,8 +26,8 @@ import { tablesStore } from '../tables/tables-state'
 import { welcomeStore } from '../welcome/welcome-state'
 import { parseDestination } from './class/destination'
 import { teachingStore } from './class/teaching'
-import { wantedWidth } from './desk/sizes'
-import { ownSizesStore } from './desk/use-desk'
+import { wantedWidth } from './window-layout/sizes'
+import { ownSizesStore } from './window-layout/use-window-layout'
 
 function readFixture(file: string): string {
   return fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')

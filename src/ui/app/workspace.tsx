@@ -20,12 +20,12 @@ import { isDrawer } from '../session/view/panel-order'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { TypeAhead } from '../terminal/type-ahead'
-import type { Desk } from './desk/arrange'
-import { STAGE_MIN, TERMINAL_HEIGHT, WINDOW_MIN, withWidth } from './desk/sizes'
-import { Inspector, TOOLS } from './desk/tools'
-import { ownSizesStore, useDesk } from './desk/use-desk'
 import { frontTab, hasDetailsBelow, useOpenPanels } from './panels'
 import { StageBar } from './stage-bar'
+import type { WindowLayout } from './window-layout/arrange'
+import { STAGE_MIN, TERMINAL_HEIGHT, WINDOW_MIN, withWidth } from './window-layout/sizes'
+import { Inspector, TOOLS } from './window-layout/tools'
+import { ownSizesStore, useWindowLayout } from './window-layout/use-window-layout'
 
 const TablesView = lazyComponent(() => import('../tables/tables-view'))
 export const EditorTabs = lazyComponent(() => import('../editor/editor-tabs'))
@@ -52,8 +52,8 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
 
   const [main, height] = useHeight()
   const [stageHead, stageHeadHeight] = useHeight()
-  const desk = useDesk(height || innerHeight, stageHeadHeight)
-  const { places, column, row } = desk
+  const layout = useWindowLayout(height || innerHeight, stageHeadHeight)
+  const { places, column, row } = layout
   const { template, areaOf, cell } = gridOf(Object.values(places))
   const hasShell = shellStore.use((state) => state.tabs.length > 0)
   const hasBrowser = useValue(isBrowserOpenOf(useSession()))
@@ -65,7 +65,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
     <main
       ref={main}
       className="grid flex-1 overflow-clip *:relative *:min-h-0 *:min-w-0 *:border-line zoomed:h-110 zoomed:flex-none"
-      style={{ gridTemplate: template, minHeight: keepsPicture ? desk.heightMin : 0 }}
+      style={{ gridTemplate: template, minHeight: keepsPicture ? layout.heightMin : 0 }}
     >
       <div
         id={isAside ? undefined : 'editor-panel'}
@@ -73,7 +73,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
         {...cell(places.tabs)}
         data-above-browser={(places.browser && places.browser.x === places.tabs?.x) || undefined}
       >
-        {!isAside && <Tabs desk={desk} />}
+        {!isAside && <Tabs layout={layout} />}
       </div>
       {column && (
         <Separator
@@ -90,7 +90,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
       )}
       <div
         className="overflow-hidden inert:-z-1"
-        inert={desk.isStageCovered}
+        inert={layout.isStageCovered}
         {...cell(places.stage)}
       >
         {!isAside && <StagePanel head={stageHead} />}
@@ -146,7 +146,7 @@ const StagePanel = memo(({ head }: { readonly head: Ref<HTMLDivElement> }) => {
   )
 })
 
-function Tabs({ desk: { places, textWidth } }: { readonly desk: Desk }) {
+function Tabs({ layout: { places, textWidth } }: { readonly layout: WindowLayout }) {
   const session = useSession()
   const open = useOpenPanels()
   const hasLesson = lessonTabStore.use((state) => state.isOpen)

@@ -1,4 +1,4 @@
-// Auto in the page: its beats, its skips, and when it keeps out of the user's way.
+// Auto in the page: its auto-pauses, its skips, and when it keeps out of the user's way.
 import { beforeEach, expect, it } from 'vitest'
 import { seconds } from '#engine/sim/time'
 import { web } from '../../testing/page/manifests'
@@ -15,21 +15,21 @@ beforeEach(async () => {
   await page.choose('clock-menu', 'speed Auto')
 })
 
-/** Lets page time pass, and returns the components that had a beat meanwhile. */
-async function beatsWithin(wallSeconds: number): Promise<readonly string[]> {
-  const beats: string[] = []
+/** Lets page time pass, and returns the components that had an auto-pause meanwhile. */
+async function autoPausesWithin(wallSeconds: number): Promise<readonly string[]> {
+  const autoPauses: string[] = []
   for (let ms = 0; ms < wallSeconds * 1000; ms += 250) {
-    const { beat } = page.get('graph').dataset
-    if (beat && beat !== beats.at(-1)) beats.push(beat)
+    const { autoPause } = page.get('graph').dataset
+    if (autoPause && autoPause !== autoPauses.at(-1)) autoPauses.push(autoPause)
     await page.wait(250)
   }
-  return beats
+  return autoPauses
 }
 
 async function scale(): Promise<readonly string[]> {
   await page.write(web(4, 'nginx:1.27'))
   await page.user.click(page.get('apply'))
-  return beatsWithin(7)
+  return autoPausesWithin(7)
 }
 
 const manifestOf = (...names: string[]) =>
@@ -81,7 +81,7 @@ it('holds nothing for an outside client, or in an exercise', async () => {
   kubectlBridgeStore(page.owner).setState({ isActive: false })
   setExercise(page.owner, 1)
   await page.act(page.pods()[0]!, 'Delete')
-  expect(await beatsWithin(3)).toEqual([])
+  expect(await autoPausesWithin(3)).toEqual([])
 })
 
 it('only offers to skip while the terminal is open', async () => {
@@ -138,11 +138,11 @@ it('stays at a beat when the user clicks Pause', async () => {
   await page.user.click(page.get('apply'))
   await page.user.hover(page.get('pause'))
   await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
-  const { beat } = page.get('graph').dataset
+  const { autoPause } = page.get('graph').dataset
   await page.user.pointer('[MouseLeft>]')
   await page.wait(100)
   await page.user.pointer('[/MouseLeft]')
-  expect(await beatsWithin(3)).toEqual([beat])
+  expect(await autoPausesWithin(3)).toEqual([autoPause])
 })
 
 it('stops a skip at any key, and for good if the user wants real time', async () => {

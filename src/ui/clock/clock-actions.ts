@@ -3,13 +3,13 @@ import { inGroup, type PageAction } from '../commands/action'
 import { timersOf } from '../kinds/cluster/timers'
 import { needing, supports } from '../session/capabilities'
 import { autoStore, hasAuto } from '../session/engine/auto-state'
-import { allSpeeds, clockModeOf, type ClockSpeed } from '../session/engine/clock-mode'
+import { allSpeeds, type ClockSpeed, clockModeOf } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { hiddenReason, spoilersOf } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
 import { isSlowEnough, PACKETS_SPEED_MAX, packetsStore } from '../session/view/packets-state'
 import { settle, step, toNextTimer } from './fast-forward'
-import { stepBack, stepFollow, stepForwardByKey } from './next'
+import { stepBack, stepExplanation, stepForwardByKey } from './next'
 import { changeSpeed, chooseSpeed, setSpeed, speedText, togglePause } from './speed'
 
 const SPEED_KEYS = new Map<ClockSpeed | 'auto', string>([
@@ -51,13 +51,13 @@ function pagingActions(session: Session): readonly TimeAction[] {
         ...next,
         label: 'Next step in Explain',
         disabled,
-        run: () => stepFollow(page, 'next'),
+        run: () => stepExplanation(page, 'next'),
       },
       {
         ...back,
         label: 'Previous step in Explain',
         disabled,
-        run: () => stepFollow(page, 'back'),
+        run: () => stepExplanation(page, 'back'),
       },
     ]
   }

@@ -11,7 +11,7 @@ import { raisePanel } from '../session/view/panel-order'
 import { notify } from '../session/view/ui-state'
 
 /** Moves to another row of Explain, and shows its panel. Returns false if Explain isn't open. */
-export function stepFollow(page: Page, move: 'next' | 'back'): boolean {
+export function stepExplanation(page: Page, move: 'next' | 'back'): boolean {
   const isOpen = stepStory(page, move)
   if (isOpen) raisePanel(page, 'follow')
   return isOpen
@@ -19,7 +19,7 @@ export function stepFollow(page: Page, move: 'next' | 'back'): boolean {
 
 /** In presenter mode, it skips the wait that Auto has left to the teacher. */
 export function stepForward(session: Session): void {
-  if (stepFollow(session.page, 'next') || fastForwardStore(session).getState().active) return
+  if (stepExplanation(session.page, 'next') || fastForwardStore(session).getState().active) return
   if (session.lab.get()?.auto?.wait?.awaitsTeacher) session.engine.lab.pace({ type: 'skip' })
   else void runToNextCaption(session)
 }
@@ -27,12 +27,12 @@ export function stepForward(session: Session): void {
 /** A press too many at the end of an example must not run the user's paused cluster. */
 export function stepForwardByKey(session: Session): void {
   if (session.lab.get()?.speed !== 0 || !hasJustReturned(session)) stepForward(session)
-  else if (!stepFollow(session.page, 'next'))
+  else if (!stepExplanation(session.page, 'next'))
     notify(session.page, 'This is your own cluster again. It is paused until you run it.')
 }
 
 export function stepBack(session: Session): void {
-  if (!stepFollow(session.page, 'back')) void goBackToPreviousCaption(session)
+  if (!stepExplanation(session.page, 'back')) void goBackToPreviousCaption(session)
 }
 
 /** A caption that is younger than this, in virtual microseconds, counts as the present one. */

@@ -1,6 +1,6 @@
 import { resumeSpeedStore, stopClock } from '../commands/clock'
 import { runLab } from '../commands/lab'
-import { allSpeeds, isFastForwarding, type ClockSpeed } from '../session/engine/clock-mode'
+import { allSpeeds, type ClockSpeed, isFastForwarding } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { viewStore } from '../session/view/view-settings'
 

@@ -52,7 +52,7 @@ export async function visitWhenReady(session: Session, visit: AwaitedVisit): Pro
   if (isLatest()) store.setState({ awaitedRate: undefined })
 }
 
-/** Returns the app's front door. Undefined unless it works, and no Service that it may call is starting. */
+/** Returns the app's main entrance. Undefined unless it works, and no Service that it may call is starting. */
 function workingTarget(session: Session, { services }: AwaitedVisit) {
   const entrance = openEntrances(session).find(
     ({ service = '' }) => services?.includes(service) ?? true,

@@ -34,7 +34,7 @@ export async function pauseForStory(session: Session): Promise<number> {
 }
 
 /** Pauses the clock, and opens the Explain panel on the user's next input. */
-export async function followNextInput(session: Session): Promise<void> {
+export async function explainNextInput(session: Session): Promise<void> {
   // The engine performs an input in the next microsecond.
   const since = (await pauseForStory(session)) + 1
   storyStore(session.page).getState().follow({ type: 'input', since })

@@ -10,7 +10,7 @@ import type { MenuGroups } from '../base/controls/menu-button'
 import { isEmbedded } from '../base/modes/embedded'
 import { SECOND } from '../base/time'
 import { formatCount } from '../base/words'
-import { newFrontDoor } from '../kinds/traffic/new-front-door'
+import { newMainEntrance } from '../kinds/traffic/new-main-entrance'
 import {
   addressText,
   isAtAnyWorker,
@@ -99,15 +99,15 @@ function resumableStreams(session: Session): readonly Visit[] {
 
 /** Returns the stream that Start begins. Undefined if there is no entrance. */
 export function nextVisit(session: Session): Visit | undefined {
-  const [frontDoor] = openEntrances(session)
-  if (!frontDoor) return undefined
+  const [mainEntrance] = openEntrances(session)
+  if (!mainEntrance) return undefined
   const { stopped, awaitedRate: perSecond = DEFAULT_VISIT.perSecond } =
     visitorChoiceStore(session).getState()
   const [last] = stopped
   const isCurrent = last?.from === 'internet' && last.entrances === entranceIds(session)
   return (
     resumableStreams(session)[0] ??
-    (isCurrent ? last : { ...DEFAULT_VISIT, perSecond, ...targetOf(session, frontDoor) })
+    (isCurrent ? last : { ...DEFAULT_VISIT, perSecond, ...targetOf(session, mainEntrance) })
   )
 }
 
@@ -139,15 +139,15 @@ export async function startVisitors(
     { type: 'startTraffic', name, from, url, ...others, perSecond, ...timeout },
   ])
   if (!result?.ok) return undefined
-  if (isAutomatic && name === DEFAULT_VISIT.name) void followFrontDoor(session, url)
+  if (isAutomatic && name === DEFAULT_VISIT.name) void followMainEntrance(session, url)
   return name
 }
 
 /**
- * Moves visitors whose address the page has chosen to a front door that appears later, also a broken one.
+ * Moves visitors whose address the page has chosen to a main entrance that appears later, also a broken one.
  * It ends when they stop or get another address.
  */
-async function followFrontDoor(session: Session, url: string): Promise<void> {
+async function followMainEntrance(session: Session, url: string): Promise<void> {
   const { lab, ended, page } = session
   const choice = visitorChoiceStore(session)
   const before = openEntrances(session)
@@ -157,18 +157,18 @@ async function followFrontDoor(session: Session, url: string): Promise<void> {
     choice.getState().chosenUrl === url ||
     isLessonRun(session) ||
     workshopProgressOf(page) !== undefined
-  const door = () => {
+  const currentEntrance = () => {
     const { awaitedRate, isHeld } = choice.getState()
     // Visitors that wait for another app start by themselves.
     if (isOver() || awaitedRate || isHeld) return undefined
-    return newFrontDoor(session, url, { before, now: openEntrances(session) })
+    return newMainEntrance(session, url, { before, now: openEntrances(session) })
   }
   await waitFor([lab], () => shownStream(session)?.url === url, ended)
   while (!isOver()) {
-    await waitFor([lab], () => isOver() || door(), ended)
+    await waitFor([lab], () => isOver() || currentEntrance(), ended)
     // kube-proxy needs a moment to open a node port.
     if (!isOver()) await virtualWait(session, SECOND, ended)
-    const entrance = door()
+    const entrance = currentEntrance()
     if (entrance) return void startVisitors(session, targetOf(session, entrance), true)
   }
 }

@@ -6,7 +6,7 @@ import { hidesExamples } from '../session/teaching/open-example'
 import { unlessHidden } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
-import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
+import { commandEditIn, discardCommandEdit, saveCommandEdit } from './command-edits/command-edits'
 import {
   openClosedTabs,
   openExampleTab,
@@ -29,7 +29,7 @@ import { textKind } from './text/text-kind'
  */
 export function editorActions(page: Page): readonly PageAction[] {
   const { active, tabs } = tabsStore(page).getState()
-  const notAwaited = awaitedIn(page, active)
+  const notAwaited = commandEditIn(page, active)
     ? undefined
     : 'No command in the terminal waits for this tab'
   const { vimKeys, set } = viewStore(page).getState()
@@ -104,14 +104,14 @@ export function editorActions(page: Page): readonly PageAction[] {
       help: 'Save the file that vi or kubectl edit waits for',
       keys: 'Ctrl/Cmd + S',
       disabled: notAwaited,
-      run: () => saveAwaited(page, active),
+      run: () => saveCommandEdit(page, active),
     },
     {
       id: 'discard-awaited',
       needs: 'terminal',
       label: 'Discard the file that a terminal command waits for',
       disabled: notAwaited,
-      run: () => discardAwaited(page, active),
+      run: () => discardCommandEdit(page, active),
     },
     {
       id: 'vim-keys',

@@ -1,7 +1,12 @@
 import type { Editor } from '../session/owners/features'
 import type { Page } from '../session/owners/page'
-import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { chartsStore, writeChartTabs } from './chart/charts'
+import {
+  fileTabs,
+  showCommandEdit,
+  userFileTabs,
+  writeFileTab,
+} from './command-edits/command-edits'
 import { openInEditor, requestEditorAction } from './editor-commands'
 import { deleteClosed, keepClosed } from './tabs/closed-tabs'
 import { freeTabNames, refreshWorkshopTabs } from './tabs/earlier-tabs'
@@ -24,7 +29,7 @@ const loadSnapshots = () => import('./tabs/tabs-snapshot')
 export function createEditor(page: Page): Editor {
   return {
     open: (name, text) => openInEditor(page, name, text),
-    openAwaited: (requested) => showAwaited(page, requested),
+    openCommandEdit: (requested) => showCommandEdit(page, requested),
     files: () => fileTabs(page),
     userFiles: () => userFileTabs(page),
     tabVersions: () => tabsStore(page).getState().tabs.map(tabVersion),

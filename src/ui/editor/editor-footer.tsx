@@ -8,7 +8,7 @@ import { useIsSlow } from '../base/loading/use-is-slow'
 import { actionDialogStore } from '../commands/dialog-state'
 import { reviewStore } from '../commands/review/review-state'
 import { supported, supports } from '../session/capabilities'
-import { useBeat } from '../session/engine/auto-state'
+import { useAutoPause } from '../session/engine/auto-state'
 import { clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
@@ -190,7 +190,7 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
   const { lab } = useSession()
   const paused = clockModeOf(useValue(lab)) === 'paused'
   const isInReview = reviewStore.use((state) => state.review !== undefined)
-  const isHeld = useBeat() !== undefined
+  const isHeld = useAutoPause() !== undefined
   const isSlow = useIsSlow(true)
   const isAsking = actionDialogStore.use(({ dialog }) => dialog?.kind === 'deletion')
   if (isAsking) return null

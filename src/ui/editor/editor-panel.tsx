@@ -15,9 +15,9 @@ import { uiStore } from '../session/view/ui-state'
 import { useIsAddOffered } from '../session/work/add-menu'
 import { editorLinkOf } from '../session/work/editor-link'
 import { useHasRemedies } from '../session/work/has-remedies'
-import { awaitedIn, awaitedStore, saveAwaited } from './awaited/awaited'
-import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
 import { appOf, chartsStore } from './chart/charts'
+import { CommandEditFooter, CommandEditNote } from './command-edits/command-edit-note'
+import { commandEditIn, commandEditStore, saveCommandEdit } from './command-edits/command-edits'
 import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
 import { isFirstText } from './examples/first'
@@ -60,9 +60,9 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const [checked, setChecked] = useState(true)
   const runs = useRuns(editor, setPreviews)
   const active = tabsStore.use((state) => state.active)
-  const awaited = awaitedStore.use((state) => state.awaited.find(({ tab }) => tab === active))
+  const commandEdit = commandEditStore.use((state) => state.edits.find(({ tab }) => tab === active))
   const kind = tabsStore.use((state) => textKind(activeTab(state)))
-  const isController = useCapability('xray') && kind === 'script' && !awaited
+  const isController = useCapability('xray') && kind === 'script' && !commandEdit
   const hasLongLines = isController || kind === 'lesson'
   useEffect(() => scriptTabStore(page).setState({ isShown: hasLongLines }), [hasLongLines])
   const chart = tabsStore.use((state) => activeTab(state).chart)
@@ -90,8 +90,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     const canStart = action === 'focus' || (action === 'format' ? isReady : isEngineLoaded)
     if (!editor.current || !canStart || !take()) return
     if (action === 'format') runs.format()
-    else if (action === 'focus') focusText(awaitedIn(page, active)?.line)
-    else if (action === 'apply' && awaited) saveAwaited(page, awaited.tab)
+    else if (action === 'focus') focusText(commandEditIn(page, active)?.line)
+    else if (action === 'apply' && commandEdit) saveCommandEdit(page, commandEdit.tab)
     else if (action === 'apply-and-follow') runs.start('apply', { follow: true })
     else if (action) runs.start(action)
   }
@@ -153,7 +153,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       aria-label="Manifest"
       data-testid="manifest"
     >
-      <Suspense>{hasCharts && !awaited && <ChartTree />}</Suspense>
+      <Suspense>{hasCharts && !commandEdit && <ChartTree />}</Suspense>
       <div
         role="tabpanel"
         id={TAB_PANEL_ID}
@@ -164,7 +164,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       >
         {/* Only the first note shows, which is the most urgent. */}
         <div className="flex-none *:not-first:hidden">
-          {awaited && <AwaitedNote key={awaited.tab} awaited={awaited} />}
+          {commandEdit && <CommandEditNote key={commandEdit.tab} commandEdit={commandEdit} />}
           <TabWarnings checked={checked || kind !== 'manifest' || editor.current?.plain === true} />
           <ExampleHint />
         </div>
@@ -180,7 +180,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           onReady={() => setIsReady(true)}
           onChecked={setChecked}
         >
-          <Suspense>{isEmpty && kind === 'manifest' && !awaited && <EmptyTab />}</Suspense>
+          <Suspense>{isEmpty && kind === 'manifest' && !commandEdit && <EmptyTab />}</Suspense>
         </EditorView>
       </div>
       <Suspense>
@@ -200,11 +200,16 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       <Suspense>
         {isController && isReady && isInFront && <ControllerStatus key={active} editor={editor} />}
         {chart && isReady && (
-          <ChartPanel key={chart} chart={chart} editor={editor} isAwaited={awaited !== undefined} />
+          <ChartPanel
+            key={chart}
+            chart={chart}
+            editor={editor}
+            isCommandEdit={commandEdit !== undefined}
+          />
         )}
       </Suspense>
-      {awaited && <AwaitedFooter {...awaited} />}
-      {!awaited && !chart && (
+      {commandEdit && <CommandEditFooter {...commandEdit} />}
+      {!commandEdit && !chart && (
         <EditorFooter
           busy={busy}
           selected={selected}

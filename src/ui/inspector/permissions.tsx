@@ -6,8 +6,8 @@ import type { KubeObject } from '#engine/api/object'
 import {
   type Binding,
   grantsOf,
-  type RbacPolicy,
   policyOf,
+  type RbacPolicy,
   roleOf,
   serviceAccountUser,
   subjectNamespace,
@@ -176,7 +176,13 @@ function SubjectLine({
   )
 }
 
-function BoundRules({ policy, binding }: { readonly policy: RbacPolicy; readonly binding: Binding }) {
+function BoundRules({
+  policy,
+  binding,
+}: {
+  readonly policy: RbacPolicy
+  readonly binding: Binding
+}) {
   const role = roleOf(policy, binding)
   const { kind, name } = binding.roleRef
   const blindSpot = useBlindSpot(kind === 'Role' ? ROLES : CLUSTERROLES, binding.metadata.namespace)

@@ -8,9 +8,9 @@ import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
 import { cancelReplay, endRewind } from '../session/runs/rewind'
 import {
-  type PredictedChoice,
   hasSolution,
   lessonStore,
+  type PredictedChoice,
   phaseOf,
   stepOf,
   updateOpenLesson,

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a lesson's text never changes order
 import './lesson-text.css'
 import type { ReactNode } from 'react'
-import type { TextBlock, Inline, Move, Text } from '#teaching/lessons/format/lesson'
+import type { Inline, Move, Text, TextBlock } from '#teaching/lessons/format/lesson'
 import { BrowserLink } from './browser-link'
 
 interface Props {
@@ -22,7 +22,10 @@ export function LessonText({ text, renderMove }: Props) {
   )
 }
 
-function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly block: TextBlock }) {
+function BlockView({
+  block,
+  renderMove,
+}: Pick<Props, 'renderMove'> & { readonly block: TextBlock }) {
   if (block.type === 'paragraph') {
     return (
       <p>

@@ -10,7 +10,11 @@ import {
 } from './progress-format'
 
 /** Combines the changes that this page and another tab have each made to `base`. */
-export function mergeProgress(base: StoredProgress, own: StoredProgress, theirs: StoredProgress): StoredProgress {
+export function mergeProgress(
+  base: StoredProgress,
+  own: StoredProgress,
+  theirs: StoredProgress,
+): StoredProgress {
   const changed = Object.entries(own.lessons).flatMap(([id, lesson]) => {
     const [before, other] = [lessonProgressOf(base, id), lessonProgressOf(theirs, id)]
     if (jsonEqual(lesson, before)) return []

@@ -39,7 +39,12 @@ import { returnToPresent } from './lesson-actions'
 import { progressIn } from './progress'
 import { isRunOf, newCluster, resumedRun, rewoundRun, runAfterProof, waitUntilUp } from './setups'
 import { loadRunFile } from './stored-run-file'
-import { OpeningTask, type LessonIdentity, switchToLessonRun, type SwitchTarget } from './switch-run'
+import {
+  type LessonIdentity,
+  OpeningTask,
+  type SwitchTarget,
+  switchToLessonRun,
+} from './switch-run'
 import { readTabLesson } from './tab-lesson'
 import { leaveLesson, statusIn } from './track-lesson'
 import {

@@ -13,8 +13,8 @@ import {
   noProgress,
   noStepProgress,
   PROGRESS_FORMAT,
-  type StoredProgress,
   parseProgress,
+  type StoredProgress,
   type StoredStep,
 } from './progress-format'
 
@@ -43,7 +43,10 @@ export const progressStore = pageStore<StoredProgress>(readProgress, (store, pag
  * Applies a change to the stored progress, which another tab may have just written. Progress that a
  * newer version stored is never overwritten.
  */
-export function updateProgress(page: Page, change: (progress: StoredProgress) => StoredProgress): void {
+export function updateProgress(
+  page: Page,
+  change: (progress: StoredProgress) => StoredProgress,
+): void {
   const stored = readSetting('progress')
   const unstored = unstoredOf(page)
   const own = progressStore(page).getState()

@@ -129,7 +129,11 @@ export async function resumedRun(
 }
 
 /** The user's own solution of a proof's step, and then the lesson's solutions up to the step `to`. */
-export async function runAfterProof(lesson: Lesson, proof: Proof, to: number): Promise<LessonSetup> {
+export async function runAfterProof(
+  lesson: Lesson,
+  proof: Proof,
+  to: number,
+): Promise<LessonSetup> {
   const from = proof.step + 1
   const next = proof.run.inputs.find((input) => stepBegunBy(input)?.step === from)
   const time = next ? next.at - 1 : proof.run.time

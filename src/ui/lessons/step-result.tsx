@@ -43,7 +43,7 @@ export function StepResult({ open }: Props) {
       <GestureCommands open={open} />
       <div className="flex h-7 items-center justify-between">
         <h4 className="lesson-label">{why.length > 0 ? 'Why' : 'Done'}</h4>
-        <FollowButton open={open} />
+        <ExplainButton open={open} />
       </div>
       <LessonText text={why} />
       {isLast && <LessonEnd open={open} />}
@@ -99,7 +99,7 @@ function Outcome({ open }: Props) {
 }
 
 /** The button that opens Explain. It is absent if the user's actions in the step caused nothing. */
-export function FollowButton({ open }: Props) {
+export function ExplainButton({ open }: Props) {
   const page = usePage()
   const [anchor, setAnchor] = useState<StoryAnchor>()
   // The ids are joined, so that later captions don't start another search.

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest'
-import { noLessonProgress, noProgress, noStepProgress, type StoredProgress } from './progress-format'
+import {
+  noLessonProgress,
+  noProgress,
+  noStepProgress,
+  type StoredProgress,
+} from './progress-format'
 import { challengesToDraw, isFinished, suggestLesson } from './suggestions'
 
 const lessons = ['a', 'b', 'c'].map((id) => ({ id, stepCount: 1 }))

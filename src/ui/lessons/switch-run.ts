@@ -20,7 +20,7 @@ import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { clearSitting } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
 import { replaceShadowingTabs } from './lesson-files'
-import { type Played, type LessonSetup, waitUntilUp } from './setups'
+import { type LessonSetup, type Played, waitUntilUp } from './setups'
 import { runFileOf, storeRunFile } from './stored-run-file'
 import { trackLesson } from './track-lesson'
 

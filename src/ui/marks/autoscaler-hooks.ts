@@ -2,9 +2,9 @@ import type { AutoscalerReport } from '#engine/api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
 import {
   currentOutlook,
-  type ScaleOutlook,
   outlookOf,
   reportedOutlook,
+  type ScaleOutlook,
 } from '../kinds/load/autoscaler-outlook'
 import { supports } from '../session/capabilities'
 import { useInspection } from '../session/engine/use-inspection'

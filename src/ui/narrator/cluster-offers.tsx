@@ -86,7 +86,9 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const hasProblem = useLab((lab) => !!lab?.report?.problem, [])
   const source = report?.problem?.source
   const isHeld = useLab(isHeldByPause, [])
-  const offer = (message: NarratorMessage, key = message.id) => <Offer key={key} {...message} isSilent />
+  const offer = (message: NarratorMessage, key = message.id) => (
+    <Offer key={key} {...message} isSilent />
+  )
   const list = (texts: readonly string[]) =>
     texts
       .map((text, at) => offer({ id: 'further', rank: 'guide', tone: 'plain', text }, `${at}`))

@@ -43,13 +43,13 @@ export function MessageText({ message }: Props) {
           <NamedText text={withShortPodNames(detail)} />
         </span>
       )}
-      {second && <SecondPlace message={second} />}
+      {second && <ProblemMessage message={second} />}
     </span>
   )
 }
 
 /** A message that follows another, with a sign of its own. */
-export function SecondPlace({ message }: Props) {
+export function ProblemMessage({ message }: Props) {
   return (
     <span className="message-problem">
       {' '}

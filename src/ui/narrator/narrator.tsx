@@ -12,9 +12,9 @@ import { usePage } from '../session/owners/contexts'
 import { spoilersStore } from '../session/teaching/spoilers'
 import { byUrgency, type NarratorMessage, offersStore } from '../session/view/offer'
 import { presenterStore } from '../session/view/presenter-mode'
-import { fittingsOf } from './fittings'
 import { messageListStore } from './message-list-state'
-import { MessageButtons, MessageRow, MessageSign, MessageText, SecondPlace } from './message-row'
+import { MessageButtons, MessageRow, MessageSign, MessageText, ProblemMessage } from './message-row'
+import { shortenedForms } from './shortened-forms'
 
 /**
  * Shows the most urgent message, a notice or a prompt below it, and a button that lists the rest.
@@ -47,7 +47,7 @@ export function Narrator() {
       >
         {shown && <MessageSign message={shown} />}
         {shown && shown.id !== 'notice' && <Sentence message={shown} />}
-        {second && second.id !== 'notice' && <SecondPlace message={second} />}
+        {second && second.id !== 'notice' && <ProblemMessage message={second} />}
         <NoticeText
           isHidden={![first?.id, second?.id].includes('notice')}
           isPlain={first?.id === 'notice'}
@@ -140,20 +140,20 @@ function useFitted(message: NarratorMessage | undefined, second: NarratorMessage
   const [cut, setCut] = useState({ room, count: 0 })
   const count = cut.room === room ? cut.count : 0
   // The second try has the whole message again, in a phone's smaller type.
-  const fittings = message ? [message, ...fittingsOf(message)] : []
+  const forms = message ? [message, ...shortenedForms(message)] : []
   useLayoutEffect(() => {
     const element = text.current!
     const shorten = () => {
       const overflows = element.scrollHeight > element.clientHeight + 2
-      if (overflows && count < fittings.length - 1) setCut({ room, count: count + 1 })
+      if (overflows && count < forms.length - 1) setCut({ room, count: count + 1 })
     }
     shorten()
     // Presenter mode enlarges the text only after this effect.
     const observer = new ResizeObserver(shorten)
     observer.observe(element)
     return () => observer.disconnect()
-  }, [room, count, fittings.length])
-  const shown = fittings[count] ?? fittings.at(-1)
+  }, [room, count, forms.length])
+  const shown = forms[count] ?? forms.at(-1)
   return { text, shown, isDense: count > 0, isCut: shown !== message }
 }
 

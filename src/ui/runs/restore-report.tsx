@@ -1,4 +1,4 @@
-import type { RunOutcome, RestoreProblem, RestoreReport } from '#engine/lab/runs/outcome'
+import type { RestoreProblem, RestoreReport, RunOutcome } from '#engine/lab/runs/outcome'
 import { formatCount } from '../base/words'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'

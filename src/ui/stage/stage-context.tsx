@@ -33,7 +33,7 @@ export function machineRect({ model, layout }: Omit<StageContextValue, 'views'>,
 
 /** Returns where the wires from a load balancer or from You to the masters begin. */
 export function entranceRect({ model, layout }: Omit<StageContextValue, 'views'>, id: string) {
-  return (model.clients.includes(id) && layout.apiDoor) || layout.machines.get(id)
+  return (model.clients.includes(id) && layout.apiEndpoint) || layout.machines.get(id)
 }
 
 export function cellsOf({ views, model, layout }: StageContextValue): Cells {

@@ -36,7 +36,12 @@ import { CellAllocator } from './pods/cell-allocator'
 import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
 import { DNS_SERVICE, shownDns, zonesMatter } from './shown-when-needed'
 import { hasAddress } from './wires/route-stops'
-import { type WorkloadChain, chainTables, outlineOf, workloadChains } from './workloads/workload-chains'
+import {
+  chainTables,
+  outlineOf,
+  type WorkloadChain,
+  workloadChains,
+} from './workloads/workload-chains'
 
 /**
  * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.
@@ -241,7 +246,10 @@ function openViews(session: Session, showSystem: boolean): StageViews {
 }
 
 /** Derives the key of the workload that the user has last changed with a click, or ''. */
-function actedWorkload(session: Session, chains: Derived<readonly WorkloadChain[]>): Derived<string> {
+function actedWorkload(
+  session: Session,
+  chains: Derived<readonly WorkloadChain[]>,
+): Derived<string> {
   const history = undoHistoryStore(session)
   return derive<string>([history, chains], (before = '') => {
     const { subject } = history.getState().done ?? {}

@@ -1,12 +1,17 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { objectMatcher } from '../kinds/cluster/matcher'
 import { printerOf } from '../kinds/others/custom-resource'
-import { type CustomKindInfo, customKindFor, pathOf, subjectOf } from '../session/objects/object-path'
+import {
+  type CustomKindInfo,
+  customKindFor,
+  pathOf,
+  subjectOf,
+} from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import type { Column } from './columns'
 import { DataTable } from './data-table'
-import { type RowCell, isShown, type Row, type TableOptions } from './rows'
+import { isShown, type Row, type RowCell, type TableOptions } from './rows'
 import { useThrottled } from './use-throttled'
 
 interface Props {

@@ -6,7 +6,7 @@ import { responseTimeText } from '../kinds/traffic/traffic'
 import { useChartedWorkload } from '../kinds/workloads/charted-workload'
 import type { Column } from './columns'
 import { DataTable } from './data-table'
-import type { RowCell, Row } from './rows'
+import type { Row, RowCell } from './rows'
 
 const ROW_MICROS_MIN = 8_000_000
 const TITLES = [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type TabCompletion, LineEditor } from './line-editor'
+import { LineEditor, type TabCompletion } from './line-editor'
 
 /**
  * Creates a line editor on a screen that discards output. Records submitted lines, interrupts and

@@ -315,7 +315,7 @@ export class ShellView implements ShellKeyboard {
       this.focus()
     }
     // The editor calls `onEnd` synchronously if it has no room for another tab.
-    const cancel = this.#page.editor.openAwaited({
+    const cancel = this.#page.editor.openCommandEdit({
       ...text,
       name,
       isFile: shared !== undefined,

@@ -70,7 +70,10 @@ export function advance({ done, begun }: GuideProgress, facts: GuideFacts): Guid
 }
 
 /** Undefined while the cluster's own story is to be watched. */
-export function guideStep({ done, begun }: GuideProgress, facts: GuideFacts): GuideStep | undefined {
+export function guideStep(
+  { done, begun }: GuideProgress,
+  facts: GuideFacts,
+): GuideStep | undefined {
   if (facts.isActionOpen) return undefined
   if (begun.includes('masters') && facts.quorum !== 'held') return quorumStep(facts)
   if (begun.length > 0 || !facts.isGreen) return undefined

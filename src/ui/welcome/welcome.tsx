@@ -21,10 +21,10 @@ import { demoRuns } from './demo-removal'
 import {
   advance,
   type GuideFacts,
+  type GuidePart,
   type GuideStep,
   guideStep,
   isOwnAction,
-  type GuidePart,
 } from './guide'
 import { closeWelcome, welcomeStore } from './welcome-state'
 

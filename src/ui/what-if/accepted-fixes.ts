@@ -43,7 +43,11 @@ export function openChanges(
   )
 }
 
-export async function acceptFix(run: Run, id: string, all: readonly ManifestChange[]): Promise<void> {
+export async function acceptFix(
+  run: Run,
+  id: string,
+  all: readonly ManifestChange[],
+): Promise<void> {
   const store = acceptedStore(run)
   const changes = openChanges(store.getState(), all)
   const { workloads = [] } = reportStore(run).getState().report ?? {}

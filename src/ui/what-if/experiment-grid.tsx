@@ -1,6 +1,11 @@
 import { Eye } from 'lucide-react'
 import { Fragment, useState } from 'react'
-import { barSeconds, type VisitOutcome, type Report, type ReportRow } from '#teaching/what-if/report'
+import {
+  barSeconds,
+  type Report,
+  type ReportRow,
+  type VisitOutcome,
+} from '#teaching/what-if/report'
 import { type GridCell, gridLegend, gridOf } from '#teaching/what-if/text/grid'
 import { lengthText, outcomeText } from '#teaching/what-if/text/spot-text'
 import { Button } from '../base/controls/button'

@@ -36,7 +36,7 @@ interface ReportState {
 /** A report holds for one history of changes, and one address. */
 interface Subject {
   readonly changes: readonly RunInput[]
-  /** Undefined for the app's front door. */
+  /** Undefined for the app's main entrance. */
   readonly visit: VisitTarget | undefined
 }
 

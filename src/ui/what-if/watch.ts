@@ -15,7 +15,11 @@ const SHORT_OUTAGE_SECONDS = 60
 export const watchIdOf = ({ id, placement }: Experiment): string => `${id} ${placement}`
 
 /** Shows the cluster, paused, just before the experiment's fault. False if the replay was cancelled. */
-export async function watch(run: Run, { start }: Report, { experiment }: ReportRow): Promise<boolean> {
+export async function watch(
+  run: Run,
+  { start }: Report,
+  { experiment }: ReportRow,
+): Promise<boolean> {
   openDialog(run.page, undefined)
   storyStore(run.page).getState().close()
   const isShown = await showHistory(run, start)

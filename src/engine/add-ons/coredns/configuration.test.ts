@@ -7,7 +7,7 @@ import type { ClusterRecords } from './cluster-records'
 import { configure, handlerForPort } from './configuration'
 import { parseCorefile } from './corefile'
 import { knownDirectives, plugins } from './directives'
-import type { PluginDeps, DnsReply, DnsUpstream } from './plugin'
+import type { DnsReply, DnsUpstream, PluginDeps } from './plugin'
 import { flagGap, flagSupport, optionSupport } from './support'
 
 const zone = `$TTL 1h

@@ -14,12 +14,12 @@ import type {
   ProtocolMessage,
 } from '../../userland/net/network'
 import { ClusterRecords } from './cluster-records'
-import { type DnsConfiguration, configure, handlerForPort } from './configuration'
+import { configure, type DnsConfiguration, handlerForPort } from './configuration'
 import { parseCorefile, type ServerBlock } from './corefile'
 import { knownDirectives } from './directives'
 import { Metrics } from './metrics'
 import { packetOf } from './packet'
-import type { PluginDeps, DnsQuery, DnsReply, DnsUpstream } from './plugin'
+import type { DnsQuery, DnsReply, DnsUpstream, PluginDeps } from './plugin'
 import { extraArguments, flagGap } from './support'
 import { CorefileError } from './tokens'
 

@@ -131,7 +131,11 @@ export interface BlockContext {
  * A plugin's setup function. It takes the plugin's directives in one server block, and returns the
  * handler that processes each query.
  */
-export type Plugin = (lines: readonly CorefileDirective[], block: BlockContext, next: Handler) => Handler
+export type Plugin = (
+  lines: readonly CorefileDirective[],
+  block: BlockContext,
+  next: Handler,
+) => Handler
 
 /** Returns a plugin's only directive. Throws if the server block repeats the plugin. */
 export function onlyDirective(lines: readonly CorefileDirective[]): CorefileDirective {

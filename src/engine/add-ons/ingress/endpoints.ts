@@ -12,7 +12,8 @@ export interface ProxyEndpoint {
 }
 
 /** Returns an endpoint's name in request traces: its pod, or else `host:port`. */
-export const endpointName = ({ pod, host, port }: ProxyEndpoint): string => pod ?? withPort(host, port)
+export const endpointName = ({ pod, host, port }: ProxyEndpoint): string =>
+  pod ?? withPort(host, port)
 
 /**
  * Looks up Services and their EndpointSlices by `namespace/name`, for proxies that send directly to
@@ -24,7 +25,10 @@ export interface ServiceLookup {
 }
 
 /** Returns the ready TCP endpoints behind one port of a Service. */
-export function readyEndpoints(port: ServicePort, slices: readonly EndpointSlice[]): ProxyEndpoint[] {
+export function readyEndpoints(
+  port: ServicePort,
+  slices: readonly EndpointSlice[],
+): ProxyEndpoint[] {
   const found = new Map<string, ProxyEndpoint>()
   for (const slice of slices) {
     const slicePort = slice.ports?.find(({ name }) => (name ?? '') === (port.name ?? ''))

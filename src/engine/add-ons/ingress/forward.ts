@@ -1,7 +1,12 @@
 import type { Clock } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { HttpRequest, HttpResponse, SocketNetwork, NetworkResult } from '../../userland/net/network'
+import type {
+  HttpRequest,
+  HttpResponse,
+  NetworkResult,
+  SocketNetwork,
+} from '../../userland/net/network'
 import type { ProxyEndpoint } from './endpoints'
 
 export interface ProxyTimeouts {

@@ -2,7 +2,7 @@ import { withPort } from '../../api/networking/address-range'
 import type { HopSink, RuleHop, ServiceHop } from '../../lab/traffic/hops'
 import { pathOf } from '../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
-import { type ProxyEndpoint, endpointName } from './endpoints'
+import { endpointName, type ProxyEndpoint } from './endpoints'
 import { hostOf } from './host-names'
 
 /** The machine and pod in which a proxy runs. */

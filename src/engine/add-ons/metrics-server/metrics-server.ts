@@ -148,7 +148,7 @@ class MetricsServer implements MachineProcess, MetricsSources {
     const { securePort } = this.#options
     const { handle } = serverIn(this.#env)
     if (!network.listen(securePort, 1, { name: 'metrics-server', http: handle })) return false
-    const readOnly = serverIn(this.#env.mirror)
+    const readOnly = serverIn(this.#env.readOnly)
     for (const address of [network.address, network.address6]) {
       if (address) this.#env.host.provide(readOnlyServerName(address, securePort), readOnly)
     }

@@ -1,12 +1,12 @@
 import type { KubeObject, ResourceRef } from '../../api/object'
 import type { ApiClient } from '../../client/api-client'
 import {
-  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   findKind,
   findResource,
   fullName,
+  type ResourceVersionInfo,
   resourcesOf,
 } from '../../client/discovery'
 import { Informer } from '../../client/informer'

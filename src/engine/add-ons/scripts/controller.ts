@@ -16,7 +16,7 @@ import { type Micros, seconds } from '../../sim/time'
 import { parseGoDuration } from '../../std/go-duration'
 import type { Caches } from './caches'
 import type { ReconcileHistory } from './history'
-import { type ScriptLog, parseError } from './log'
+import { parseError, type ScriptLog } from './log'
 import type { CallOutcome, ScriptLoop } from './script'
 import { CallError, stringOf } from './values'
 

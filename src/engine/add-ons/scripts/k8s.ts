@@ -10,13 +10,13 @@ import type { K8sCall } from './script'
 import { parseSelector } from './selector'
 import {
   CallError,
-  type ScriptFields,
   fieldsOf,
   nameLengthMax,
   optionsOf,
   requireFields,
   requireName,
   requireString,
+  type ScriptFields,
   stringOf,
 } from './values'
 import type { ScriptWriter } from './writer'

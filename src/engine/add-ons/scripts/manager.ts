@@ -16,7 +16,7 @@ import { ScriptController } from './controller'
 import { ReconcileHistory } from './history'
 import { type CallContext, callMethod } from './k8s'
 import { ScriptLog } from './log'
-import { type ScriptOptions, parseOptions, watchedResources } from './options'
+import { parseOptions, type ScriptOptions, watchedResources } from './options'
 import { runningScriptsMax, type ScriptRegistry } from './registry'
 import { canCompileWebAssembly } from './sandbox/quickjs'
 import { type K8sCall, mainPid, ScriptLoop } from './script'
@@ -127,7 +127,14 @@ export class Manager implements MachineProcess {
         `failed to wait for ${this.#options.name} caches to sync kind source: ${resource}: timed out waiting for cache to be synced for kind source: ${resource}`,
       )
     const history = this.#history
-    this.#controller = new ScriptController(env, { script, caches, log, sender, history, onSyncTimeout })
+    this.#controller = new ScriptController(env, {
+      script,
+      caches,
+      log,
+      sender,
+      history,
+      onSyncTimeout,
+    })
     yield* this.#controller.start(resources)
   }
 

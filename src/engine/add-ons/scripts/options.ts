@@ -1,5 +1,5 @@
 // Reads the container's arguments, and the exports of its module.
-import { type ScriptFields, fieldsOf } from './values'
+import { fieldsOf, type ScriptFields } from './values'
 
 export interface ScriptOptions {
   readonly path: string
@@ -44,7 +44,10 @@ export function parseOptions(args: readonly string[], workingDir = '/'): ScriptO
 }
 
 /** Returns the names of `for` and `owns`, or what is wrong with the module's exports. */
-export function watchedResources({ watches, canReconcile }: ScriptFields): readonly string[] | string {
+export function watchedResources({
+  watches,
+  canReconcile,
+}: ScriptFields): readonly string[] | string {
   if (!canReconcile) {
     return 'The module must export a function: export async function reconcile({ namespace, name }, k8s) { … }'
   }

@@ -10,7 +10,7 @@ import { parseJson } from '../../std/json'
 import { budgetSeconds, describeFault } from './faults'
 import type { ScriptLog } from './log'
 import { Sandbox, type Turn } from './sandbox/sandbox'
-import { CallError, type ScriptFields, fieldsOf, stringOf } from './values'
+import { CallError, fieldsOf, type ScriptFields, stringOf } from './values'
 
 /** The simulated CPU is several times slower than a host, so a busy script can't stall the clock. */
 const fuelPerMicro = 10

@@ -28,7 +28,11 @@ export class ScriptWriter {
   readonly #usage: ScriptUsage
   #nextNoticeAt: Micros = 0
 
-  constructor(clock: Clock, client: ApiClient, { log, usage }: { log: ScriptLog; usage: ScriptUsage }) {
+  constructor(
+    clock: Clock,
+    client: ApiClient,
+    { log, usage }: { log: ScriptLog; usage: ScriptUsage },
+  ) {
     this.#clock = clock
     this.#client = client
     this.#log = log

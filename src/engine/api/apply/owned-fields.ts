@@ -1,6 +1,6 @@
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { FieldNode, TypeNode } from '../schema/schema'
-import { type ListElement, elementsOf } from './elements'
+import { elementsOf, type ListElement } from './elements'
 import { emptySet, type FieldSet, isEmpty, SELF } from './field-set'
 
 type Part = Pick<ListElement, 'type' | 'field' | 'value'>

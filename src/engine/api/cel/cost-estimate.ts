@@ -130,7 +130,10 @@ class Estimator {
         if (unwrapOptional(this.#checker.typeOf(operands[0]!))) return { cost: cost + 1 }
         return { cost: cost + 1, size: a.entries?.[1], path: [...(a.path ?? []), '@items'] }
     }
-    const args = operands.map((expr, i) => this.#operand(expr, estimates[i]!)) as [CelOperand, CelOperand]
+    const args = operands.map((expr, i) => this.#operand(expr, estimates[i]!)) as [
+      CelOperand,
+      CelOperand,
+    ]
     const sizes = args.map(({ size }) => size) as [number, number]
     const costs = overloads.map((one) => one.estimate?.(...args) ?? one.cost?.(...sizes) ?? 1)
     const results = overloads.flatMap((one) => one.resultSize?.(...args) ?? [])

@@ -3,7 +3,7 @@ import type { Device, DeviceAttribute, DeviceSelector } from '../generated/resou
 import { type FieldError, invalid, type Path, required } from '../machinery/field'
 import { quantityOf } from './library/quantity'
 import { semverOf } from './library/semver'
-import { compile, type CelProgram } from './program'
+import { type CelProgram, compile } from './program'
 import { BOOL, DYN, formatType, mapOf, STRING, simpleType, structOf } from './types'
 import { MapLiteral, typeNameOf, type Value } from './values'
 

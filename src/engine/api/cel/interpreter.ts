@@ -162,7 +162,10 @@ class Planner {
     }
   }
 
-  #map(entries: readonly (readonly [CelEvaluator, CelElement])[], structName?: string): CelEvaluator {
+  #map(
+    entries: readonly (readonly [CelEvaluator, CelElement])[],
+    structName?: string,
+  ): CelEvaluator {
     const planned = entries.map(([key, element]) => [key, this.#element(element)] as const)
     const isConstant = entries.every(([, { value }]) => value.is === 'literal')
     const cost = structName ? CREATION_COSTS.struct : isConstant ? 0 : CREATION_COSTS.map

@@ -6,7 +6,7 @@ import { findByPath } from '../json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../json-path/syntax'
 import { humanDuration, parseTime } from '../machinery/time'
 import type { KubeObject } from '../object'
-import { AGE, type TableCell, type TableColumn, NAME, type Printer } from '../tables/column'
+import { AGE, NAME, type Printer, type TableCell, type TableColumn } from '../tables/column'
 
 const ageColumn: CustomResourceColumnDefinition = {
   name: 'Age',
@@ -47,7 +47,11 @@ function toColumn(column: CustomResourceColumnDefinition): TableColumn {
   return { name, type: column.type as TableColumn['type'], format, description, priority }
 }
 
-function cellOf(column: CustomResourceColumnDefinition, object: KubeObject, now: number): TableCell {
+function cellOf(
+  column: CustomResourceColumnDefinition,
+  object: KubeObject,
+  now: number,
+): TableCell {
   const template = `{${column.jsonPath}}`
   const value = unlessInvalid(() => findByPath(template, object, { allowsMissing: true }))?.[0]?.[0]
   if (value === undefined || value === null) return null

@@ -4,9 +4,9 @@ import { bytesOf } from '../../std/bytes'
 import { compareText, goValue } from '../../std/go-text'
 import { isPlainObject } from '../../std/plain-object'
 import {
-  type PathFilter,
   JsonPathError,
   type JsonPathNodes,
+  type PathFilter,
   type PathNode,
   parseJsonPath,
   type Slice,
@@ -194,7 +194,8 @@ class PathEvaluator {
   }
 }
 
-const present = (values: PathValues) => values.filter((value) => value !== null && value !== undefined)
+const present = (values: PathValues) =>
+  values.filter((value) => value !== null && value !== undefined)
 
 /**
  * Returns the children of a value: a list's items, a map's values in key order or, as in Go, a

@@ -22,8 +22,8 @@ import { type AdmissionAttributes, isCreateOf, withObject } from './admission/at
 import { type PluginPhases, runMutating, runValidating } from './admission/chain'
 import {
   type AdmissionContext,
-  groupResource,
   type AdmissionRejection,
+  groupResource,
   reject,
   type StepResult,
   type Waiting,

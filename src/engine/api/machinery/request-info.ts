@@ -52,7 +52,11 @@ const VERBS: { readonly [method: string]: string } = {
  * On a collection, `fieldSelector=metadata.name=x` sets the name, as it does for the real API
  * server's authorizer.
  */
-export function requestInfo(method: string, path: string, query: QueryParameters = {}): RequestInfo {
+export function requestInfo(
+  method: string,
+  path: string,
+  query: QueryParameters = {},
+): RequestInfo {
   const target = parsePath(path)
   if (!target) return nonResourceRequest(method, path)
   let verb = target.verb || (VERBS[method] ?? '')

@@ -204,5 +204,11 @@ export function issueKubeconfig(
   const keyPair = issueKeyPair(clientTemplate(user, groups), { ...options, machine: host.name })
   const server = `https://${isLocal ? host.ip : host.controlPlaneEndpoint}:6443`
   const { clusterName = 'kubernetes' } = host
-  return new EmbeddedKubeconfig({ server, clusterName, roots: [options.ca.certificate], user, keyPair })
+  return new EmbeddedKubeconfig({
+    server,
+    clusterName,
+    roots: [options.ca.certificate],
+    user,
+    keyPair,
+  })
 }

@@ -55,7 +55,11 @@ const htmlEscapes: { readonly [char: string]: string } = { '&': '&amp;', '<': '&
  * The 403 for a request that no authorizer allowed: `pods is forbidden: User "jane" cannot list
  * resource "pods" in API group "" in the namespace "x"`. Upstream's `ForbiddenStatusError`.
  */
-export function accessDeniedStatus(user: UserInfo, access: AccessAttributes, reason: string): Status {
+export function accessDeniedStatus(
+  user: UserInfo,
+  access: AccessAttributes,
+  reason: string,
+): Status {
   const message = `User ${goQuote(user.user)} cannot ${access.verb} ${describeTarget(access)}`
   const escaped = message.replace(/[&<>]/g, (char) => htmlEscapes[char] as string)
   const resource = { group: access.group, name: access.resource }

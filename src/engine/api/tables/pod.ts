@@ -2,7 +2,7 @@
 import type { ContainerStatus, Pod } from '../generated/core-v1'
 import { hasCondition } from '../machinery/conditions'
 import { humanDuration, parseTime } from '../machinery/time'
-import { AGE, type TableCell, NAME, NONE, type Printer, text, timeSince, wide } from './column'
+import { AGE, NAME, NONE, type Printer, type TableCell, text, timeSince, wide } from './column'
 
 /**
  * A pod's readiness, status and restarts, as `kubectl get pods` shows them. See

@@ -29,7 +29,10 @@ function isLocal({ publicAddresses }: LabHost, { url, hops }: BrowserExchange): 
 }
 
 /** Undefined unless the load failed because kubectl gave up the forward of its port. */
-export function lostForwardOf(deps: BrowserDeps, exchange: BrowserExchange): LostForward | undefined {
+export function lostForwardOf(
+  deps: BrowserDeps,
+  exchange: BrowserExchange,
+): LostForward | undefined {
   const isLost = /CONNECTION|TIMED_OUT/.test(`${exchange.result}`) && isLocal(deps.lab, exchange)
   return isLost ? deps.lostForwards.get(exchange.url.port) : undefined
 }

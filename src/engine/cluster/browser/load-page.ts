@@ -38,7 +38,11 @@ export function* loadPage(deps: BrowserDeps, client: WebClient, to: Navigation):
   return { ...(yield* finishLoad(deps, client, exchange)), exchange }
 }
 
-function* finishLoad(deps: BrowserDeps, client: WebClient, exchange: BrowserExchange): Task<LoadResult> {
+function* finishLoad(
+  deps: BrowserDeps,
+  client: WebClient,
+  exchange: BrowserExchange,
+): Task<LoadResult> {
   const { result } = exchange
   const url = exchange.url.text
   const lostForward = lostForwardOf(deps, exchange)

@@ -5,7 +5,7 @@ import type { BrowserError } from '../../lab/traffic/browser'
 import type { Hop } from '../../lab/traffic/hops'
 import type { LostForward } from '../../lab/traffic/port-forward'
 import { redirectsMax } from '../../lab/traffic/web-page'
-import { isLoopbackHost, type HopTrace } from '../../node/network/request-trace'
+import { type HopTrace, isLoopbackHost } from '../../node/network/request-trace'
 import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import { firstOf, type Task, wait } from '../../sim/task'
@@ -17,8 +17,8 @@ import {
   type HttpRequest,
   type HttpResponse,
   headerOf,
-  type SocketNetwork,
   type NetworkError,
+  type SocketNetwork,
 } from '../../userland/net/network'
 import { isPlaceholderCertificate } from '../../userland/net/placeholder-sites'
 import { hostHeader, type ParsedUrl } from '../../userland/net/url'

@@ -19,7 +19,9 @@ const modesWithFile = new Map([
  * Parses `--authorization-mode`, or returns kube-apiserver's error. Without the flag, everything is
  * allowed. Upstream's `BuiltInAuthorizationOptions.Validate`.
  */
-export function parseAuthorizationModes(flags: ComponentFlags): readonly AuthorizationMode[] | string | Gap {
+export function parseAuthorizationModes(
+  flags: ComponentFlags,
+): readonly AuthorizationMode[] | string | Gap {
   if (flags.text('authorization-config') !== undefined) {
     return refusedGap(
       'option',

@@ -78,7 +78,11 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
 }
 
 /** Makes a component exit for an invalid feature gate, and report those that differ from the default. */
-function withFeatureGates(name: string, flags: ComponentFlags, program: ProcessFactory): ProcessFactory {
+function withFeatureGates(
+  name: string,
+  flags: ComponentFlags,
+  program: ProcessFactory,
+): ProcessFactory {
   const entries = flags.list('feature-gates')
   if (entries.length === 0 || name === 'etcd' || !flagSupport[name]) return program
   const changed = changedGates(entries)
@@ -184,6 +188,7 @@ function hostPathOf(
 }
 
 function nearestMount({ mounts = [] }: ContainerConfig, path: string): ContainerMount | undefined {
-  const isBelow = (mount: ContainerMount) => path === mount.path || path.startsWith(`${mount.path}/`)
+  const isBelow = (mount: ContainerMount) =>
+    path === mount.path || path.startsWith(`${mount.path}/`)
   return mounts.filter(isBelow).sort((a, b) => b.path.length - a.path.length)[0]
 }

@@ -123,7 +123,10 @@ export function disabledCloudControllers(
  * The controller settings that kube-controller-manager's flags specify. Settings without a flag are
  * omitted, and keep their defaults.
  */
-export function controllerSettings(flags: ComponentFlags, spec: ClusterSpec): Partial<ControllerSettings> {
+export function controllerSettings(
+  flags: ComponentFlags,
+  spec: ClusterSpec,
+): Partial<ControllerSettings> {
   const hasRanges = flags.boolean('allocate-node-cidrs') ?? spec.hosted
   const networks = hasRanges ? (flags.text('cluster-cidr') ?? podNetworksOf(spec)) : ''
   const fromFlags: Partial<ControllerSettings> = {

@@ -10,7 +10,7 @@ import {
   walPath,
 } from '../../control-plane/etcd/data-files'
 import { type MemberData, readMemberData } from '../../control-plane/etcd/member-data'
-import type { EtcdDirectory, DataDirectoryContent } from '../../control-plane/etcd/server'
+import type { DataDirectoryContent, EtcdDirectory } from '../../control-plane/etcd/server'
 import type { Disk } from '../../sim/disk'
 import type { ProcessEnv } from '../../sim/process'
 import type { Bytes } from '../../std/bytes'

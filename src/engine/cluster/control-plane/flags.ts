@@ -53,7 +53,8 @@ export class ComponentFlags {
 }
 
 export type ParsedFlags =
-  { readonly ok: true; readonly flags: ComponentFlags } | { readonly ok: false; readonly error: string }
+  | { readonly ok: true; readonly flags: ComponentFlags }
+  | { readonly ok: false; readonly error: string }
 
 const common = [
   ['v', 'integer'],

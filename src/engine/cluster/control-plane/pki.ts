@@ -65,7 +65,12 @@ export function userKubeconfig(spec: ClusterSpec, master: NamedAddress): Embedde
   const admin = installedKubeconfig(spec, adminKubeconfig, master)
   const name = installerOf(spec)?.contextName?.(spec)
   if (!name) return admin
-  return new EmbeddedKubeconfig({ ...admin.fields, clusterName: name, contextName: name, user: name })
+  return new EmbeddedKubeconfig({
+    ...admin.fields,
+    clusterName: name,
+    contextName: name,
+    user: name,
+  })
 }
 
 /**

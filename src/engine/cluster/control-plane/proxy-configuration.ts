@@ -36,7 +36,10 @@ const textOf = (value: unknown): string => (typeof value === 'string' ? value : 
  * Reads and validates kube-proxy's settings from its KubeProxyConfiguration file, or from its flags
  * if it has no --config.
  */
-export function proxySettings(flags: ComponentFlags, read: FileReader): ProxySettings | StartupFailure {
+export function proxySettings(
+  flags: ComponentFlags,
+  read: FileReader,
+): ProxySettings | StartupFailure {
   const path = flags.text('config')
   if (!path) return settingsOf(fieldsOfFlags(flags))
   const text = read(path)

@@ -69,7 +69,7 @@ export function withHealth(
       // The API server calls this port for ComponentStatuses.
       const service: Service = { onCall: (_, reply) => reply({ status: 200, body: 'ok' }) }
       env.network.listen(port, service)
-      env.mirror.network.listen(port, service)
+      env.readOnly.network.listen(port, service)
     }
     return program(env)
   }

@@ -30,7 +30,11 @@ export const assumedFlags: { readonly [program: string]: string } = {
 }
 
 /** Returns the given flags that have no effect, with their dashes. */
-export function unsimulatedFlags(program: string, flags: ComponentFlags, self?: Self): readonly string[] {
+export function unsimulatedFlags(
+  program: string,
+  flags: ComponentFlags,
+  self?: Self,
+): readonly string[] {
   const table = flagSupport[program]
   const entries = optionEntries(
     (table?.ignored ?? `${common} ${redundantFlags[program] ?? ''}`)
@@ -56,7 +60,11 @@ function changedApis(flags: ComponentFlags): readonly string[] {
 }
 
 /** Call this after the component has read its flags. */
-export function reportUnsimulatedFlags(env: ProcessEnv, program: string, flags: ComponentFlags): void {
+export function reportUnsimulatedFlags(
+  env: ProcessEnv,
+  program: string,
+  flags: ComponentFlags,
+): void {
   const removed = optionNames(assumedFlags[program]).filter((name) => !flags.text(name))
   const gap = ignoredOptions([
     ...unsimulatedFlags(program, flags, env.self),

@@ -57,7 +57,8 @@ function collectValues(
   args: readonly string[],
 ): ReadonlyMap<LabArgument, readonly string[]> | string {
   const given = new Map<LabArgument, string[]>()
-  const add = (field: LabArgument, text: string) => given.set(field, [...(given.get(field) ?? []), text])
+  const add = (field: LabArgument, text: string) =>
+    given.set(field, [...(given.get(field) ?? []), text])
   const operands: string[] = []
   const rest = [...args]
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {

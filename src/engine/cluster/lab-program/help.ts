@@ -1,6 +1,12 @@
 // The subcommands, help and Tab completion of the `lab` program, derived from the lab commands.
 import { checksByType } from '../../lab/commands/parse-command'
-import { type CommandType, type LabArgument, fieldsOf, normalizeName, operandsOf } from './arguments'
+import {
+  type CommandType,
+  fieldsOf,
+  type LabArgument,
+  normalizeName,
+  operandsOf,
+} from './arguments'
 
 const useClock = 'a script can\'t control the clock; to let cluster time pass, use "sleep 30"'
 const onlyCopy = 'only the copy of a real cluster needs it'

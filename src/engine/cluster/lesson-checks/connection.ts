@@ -11,10 +11,10 @@ import {
 } from '../../api/machinery/selectors'
 import { addressAt, isInRange, parseRange } from '../../api/networking/address-range'
 import {
+  type CompiledPolicy,
   type Direction,
   evaluatePolicies,
   type PodIdentity,
-  type CompiledPolicy,
   type PolicyPort,
   policyOf,
 } from '../../api/networking/network-policies'

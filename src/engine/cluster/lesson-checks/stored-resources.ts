@@ -3,11 +3,11 @@ import { fail } from '../../api/cel/values'
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { API_GROUPS, type ApiGroup, discoveryResponse } from '../../api/machinery/discovery'
 import {
-  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   findResource,
   inCategory,
+  type ResourceVersionInfo,
   resourcesOf,
 } from '../../client/discovery'
 import { withCustomGroups } from '../../control-plane/apiserver/custom-resources/discovery'

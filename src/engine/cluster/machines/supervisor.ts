@@ -3,8 +3,8 @@ import { formatComponentLine } from '../../node/runtime/component-log'
 import { machinePids } from '../../node/runtime/resources/machine-pids'
 import { recordComponentGap } from '../../sim/notices'
 import type {
-  NoteListener,
   MachineProcess,
+  NoteListener,
   ProcessEnv,
   ProcessFactory,
   ProcessHandle,
@@ -12,9 +12,9 @@ import type {
 import { type Micros, seconds } from '../../sim/time'
 import {
   describeExit,
-  SystemdJournal,
   type JournalLine,
   type Systemd,
+  SystemdJournal,
   systemdName,
   type UnitState,
 } from '../../terminal-tools/login/systemd'

@@ -35,7 +35,7 @@ const noObjects: Snapshot = { revision: 0, kvs: [] }
 
 /**
  * Probes the API from the user's computer, and keeps the objects from the start of an outage. It
- * runs in the mirror and in virtual time, so it doesn't affect the run, and a replay has the same
+ * runs in the read-only loop and in virtual time, so it doesn't affect the run, and a replay has the same
  * results as the original.
  */
 export class ApiProbe {

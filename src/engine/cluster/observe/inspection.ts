@@ -9,11 +9,11 @@ import type { KubeScheduler } from '../../control-plane/scheduler/kube-scheduler
 import type {
   ContainerInspection,
   EtcdInspection,
+  InspectedDecision,
   Inspection,
   InspectRequest,
   MachineInspection,
   PodInspection,
-  InspectedDecision,
 } from '../../lab/inspections/inspection'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Kubelet } from '../../node/kubelet/kubelet'

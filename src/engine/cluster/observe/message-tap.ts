@@ -60,16 +60,20 @@ export class MessageTap {
     const from = this.#heartbeatsUntil
     this.#heartbeatsUntil = now
     if (links.quiesced.size === 0) return
-    for (const beat of links.quiesced) {
-      const { kind, message, responseKind, response, interval } = beat.exchange
-      const outbound = { ...requestTopic(kind, message), from: beat.from.id, to: beat.to.id }
+    for (const autoPause of links.quiesced) {
+      const { kind, message, responseKind, response, interval } = autoPause.exchange
+      const outbound = {
+        ...requestTopic(kind, message),
+        from: autoPause.from.id,
+        to: autoPause.to.id,
+      }
       const inbound = {
         ...requestTopic(responseKind, response),
-        from: beat.to.id,
-        to: beat.from.id,
+        from: autoPause.to.id,
+        to: autoPause.from.id,
       }
-      this.#addPeriodic(outbound, beat.since + interval, interval, from)
-      this.#addPeriodic(inbound, beat.since + interval + links.latency, interval, from)
+      this.#addPeriodic(outbound, autoPause.since + interval, interval, from)
+      this.#addPeriodic(inbound, autoPause.since + interval + links.latency, interval, from)
     }
     this.#buffer.sort((a, b) => a.sentAt - b.sentAt)
   }

@@ -63,7 +63,10 @@ export class LaptopProcess implements MachineProcess {
   }
 
   /** Undefined if none of the run's inputs and files has an unread text. */
-  findUnreadTexts(inputs: readonly RunInput[], files: readonly HomeFile[]): UnreadTexts | undefined {
+  findUnreadTexts(
+    inputs: readonly RunInput[],
+    files: readonly HomeFile[],
+  ): UnreadTexts | undefined {
     const laptop = this.#laptop
     if (!laptop) return undefined
     const positions = inputs.flatMap((input, position) =>

@@ -154,13 +154,13 @@ export class Shells {
     line: string,
     machines: readonly string[],
   ): Future<CompletionInspection> | undefined {
-    const { mirror } = this.#login.env
+    const { readOnly } = this.#login.env
     const completed = this.#terminals.get(shell)?.complete(line, {
-      dial: kubectlDial(mirror),
-      sleep: (delay) => mirror.clock.sleep(delay),
+      dial: kubectlDial(readOnly),
+      sleep: (delay) => readOnly.clock.sleep(delay),
       completeLab: (args, prefix) => completeLab(args, prefix, machines),
     })
-    return completed && mirror.spawn(asInspection(completed))
+    return completed && readOnly.spawn(asInspection(completed))
   }
 
   /**

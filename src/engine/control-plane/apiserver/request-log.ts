@@ -35,7 +35,7 @@ export interface LoggedRequest {
 export const isUsersClient = ({ sender }: WireRequest): boolean =>
   sender?.actor === 'user' || sender?.actor === 'http-client'
 
-/** Whether a request in the mirror is from a real client, such as kubectl, and not from the page. */
+/** Whether a request in the read-only loop is from a real client, such as kubectl, and not from the page. */
 export const isExternalClient = ({ sender, request }: WireRequest): boolean =>
   sender?.actor === 'user' && !request.userAgent?.startsWith('kubarium')
 

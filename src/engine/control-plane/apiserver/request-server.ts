@@ -36,7 +36,7 @@ import type { HealthHandler } from './health'
 import { serveMetrics } from './metrics/metrics-page'
 import { countRequest, type RequestSeries } from './metrics/request-metrics'
 import { ObservedStream } from './observed-stream'
-import { LeavesMirror } from './outbound/leaves-mirror'
+import { LeavesReadOnlyLoop } from './outbound/leaves-read-only-loop'
 import { recordRefusal } from './refusals'
 import { isExternalClient, isUsersClient } from './request-log'
 import type { ServedResource } from './resources'
@@ -142,32 +142,32 @@ export class RequestServer implements Service {
 
   /**
    * Undefined if the request isn't audited. Writing the log changes a disk, so an external client's
-   * audited read leaves the mirror and becomes an input. The page's own reads are never audited.
+   * audited read leaves the read-only loop and becomes an input. The page's own reads are never audited.
    */
   #beginAudit(
     wire: WireRequest,
     trace: RequestTrace,
     sourceIp: string,
   ): AuditedRequest | undefined {
-    const { audit, isMirror } = this.#backend
-    if (!isMirror) return audit?.begin(wire, trace, sourceIp)
-    if (isExternalClient(wire) && audit?.ruleFor(wire, trace)) throw new LeavesMirror()
+    const { audit, isReadOnlyEnv } = this.#backend
+    if (!isReadOnlyEnv) return audit?.begin(wire, trace, sourceIp)
+    if (isExternalClient(wire) && audit?.ruleFor(wire, trace)) throw new LeavesReadOnlyLoop()
     return undefined
   }
 
   /** Undefined if the request isn't counted, like the page's own reads. */
   #seriesOf(wire: WireRequest, request: ResourceRequest): RequestSeries | undefined {
-    const { metrics, isMirror } = this.#backend
-    return isMirror && !isExternalClient(wire) ? undefined : metrics[0].seriesOf(request)
+    const { metrics, isReadOnlyEnv } = this.#backend
+    return isReadOnlyEnv && !isExternalClient(wire) ? undefined : metrics[0].seriesOf(request)
   }
 
-  /** Counts and audits a stream. One in the mirror can't become an input, so it isn't audited. */
+  /** Counts and audits a stream. One in the read-only loop can't become an input, so it isn't audited. */
   #observe(stream: ObservedStream, { wire, routed, trace }: RoutedStream): void {
-    const { env, audit, isMirror } = this.#backend
+    const { env, audit, isReadOnlyEnv } = this.#backend
     const startedAt = env.clock.monotonic()
     const request = 'response' in routed || !isForResource(routed) ? undefined : routed
     const series = request && this.#seriesOf(wire, request)
-    const audited = trace && !isMirror ? audit?.begin(wire, trace, stream.peer.ip) : undefined
+    const audited = trace && !isReadOnlyEnv ? audit?.begin(wire, trace, stream.peer.ip) : undefined
     if (request) audited?.logRequest(request)
     if (series) series.openStreams = (series.openStreams ?? 0) + 1
     stream.onResponseStarted = (response) => audited?.emit('ResponseStarted', response)
@@ -215,8 +215,8 @@ export class RequestServer implements Service {
       if (stream.open) this.#observe(stream, { wire, routed, trace })
       if ('response' in routed) response = routed.response
       else if (routed.remote) {
-        // A replay doesn't repeat the mirror's requests.
-        if (!backend.isMirror) recordComponentGap(backend.env, remoteWatchGap)
+        // A replay doesn't repeat the read-only loop's requests.
+        if (!backend.isReadOnlyEnv) recordComponentGap(backend.env, remoteWatchGap)
         response = errorResponse(failure(405, 'MethodNotAllowed', remoteWatchGap.notice))
       } else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
@@ -243,7 +243,7 @@ export class RequestServer implements Service {
    * one request must not crash the server.
    */
   #recoverPanic({ request }: WireRequest, error: unknown): ApiResponse {
-    if (error instanceof LeavesMirror) return errorResponse(needsRunStatus)
+    if (error instanceof LeavesReadOnlyLoop) return errorResponse(needsRunStatus)
     this.panics++
     const reason = error instanceof Error ? error.message : String(error)
     this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${reason}`)

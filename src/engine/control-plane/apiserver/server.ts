@@ -159,11 +159,14 @@ export class ApiServer implements MachineProcess {
     }
     this.#backend = createBackend(env, etcd, cache, shared)
     this.#requests = this.#createRequestServer(this.#backend)
-    const { mirror } = env
-    const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints, { tls: options.etcdTls })
-    const readOnlyCache = new ReadOnlyCacheView(cache, { clock: mirror.clock, etcd: readOnlyEtcd })
+    const { readOnly } = env
+    const readOnlyEtcd = new EtcdClient(readOnly, options.etcdEndpoints, { tls: options.etcdTls })
+    const readOnlyCache = new ReadOnlyCacheView(cache, {
+      clock: readOnly.clock,
+      etcd: readOnlyEtcd,
+    })
     this.#readOnlyRequests = this.#createRequestServer(
-      createBackend(mirror, readOnlyEtcd, readOnlyCache, {
+      createBackend(readOnly, readOnlyEtcd, readOnlyCache, {
         ...shared,
         requestLog: undefined,
         metrics: [new RequestMetrics(), ...shared.metrics],
@@ -207,17 +210,17 @@ export class ApiServer implements MachineProcess {
   }
 
   start(): void {
-    const { network, spawn, mirror } = this.#env
+    const { network, spawn, readOnly } = this.#env
     this.#cache.onInternalChange = (key) => this.#masterEndpoints.onKeyChanged(key)
     this.#cache.start()
     if (!this.#options.isLoopbackOnly) {
       network.listen(this.#port, this.#requests)
-      mirror.network.listen(this.#port, this.#readOnlyRequests)
+      readOnly.network.listen(this.#port, this.#readOnlyRequests)
     }
     spawn(this.#runPostStartHooks())
     spawn(runCompactor(this.#env, this.#backend.etcd, this.#history))
     this.#scheduleBookmarks(this.#env, () => this.#cache.allWatchers())
-    this.#scheduleBookmarks(mirror, () => this.#cache.allReadOnlyWatchers())
+    this.#scheduleBookmarks(readOnly, () => this.#cache.allReadOnlyWatchers())
   }
 
   /**
@@ -242,9 +245,9 @@ export class ApiServer implements MachineProcess {
   }
 
   *#shutDown(): Task<void> {
-    const { clock, network, spawn, mirror } = this.#env
+    const { clock, network, spawn, readOnly } = this.#env
     network.unlisten(this.#port)
-    mirror.network.unlisten(this.#port)
+    readOnly.network.unlisten(this.#port)
     const deadline = clock.monotonic() + shutdownGrace
     const cleanups = [this.#masterEndpoints.stop(), this.#identityLease.stop()].map(spawn)
     for (const cleanup of cleanups) {
@@ -321,7 +324,7 @@ function createBackend(
 ): ServerBackend {
   return {
     env,
-    isMirror: cache instanceof ReadOnlyCacheView,
+    isReadOnlyEnv: cache instanceof ReadOnlyCacheView,
     etcd,
     cache,
     pools: new ServicePools(env, cache, options),

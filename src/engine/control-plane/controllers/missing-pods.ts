@@ -4,7 +4,7 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import { lossKey, type Write, writeOf } from '../../client/causes'
 import { causeOf, specChanges } from '../../client/decisions'
 import type { Reflector } from '../../client/reflector'
-import { type EventCause, type CauseRecord, type CauseStep, unknownCause } from '../../sim/causes'
+import { type CauseRecord, type CauseStep, type EventCause, unknownCause } from '../../sim/causes'
 
 /** The write with which a pod stopped counting for its owner: it was deleted, finished or released. */
 export interface PodLoss {

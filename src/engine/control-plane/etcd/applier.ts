@@ -7,10 +7,11 @@ import { applyMemberChange, type MemberChange, type Membership, toConfChange } f
 import type { KvStore, StoreSnapshot } from './mvcc/store'
 import { deleteResponse, TxnExecutor } from './mvcc/txn'
 import {
-  type EtcdAlarm,
   type AlarmResponse,
   type CompactResponse,
   type DeleteRangeResponse,
+  type EtcdAlarm,
+  type EtcdEvent,
   type EtcdRequest,
   type EtcdResult,
   etcdFailure,
@@ -23,7 +24,6 @@ import {
   type ResponseHeader,
   type TxnRequest,
   type TxnResponse,
-  type EtcdEvent,
   type WriteOrigin,
 } from './rpc'
 import type { WatchHub } from './watch-hub'
@@ -79,7 +79,9 @@ export function toEntry(proposal: RaftRequest): RaftLogEntry {
 
 /** Returns the proposal in a log entry. Undefined for the empty entry of a new leader. */
 export function proposalOf({ type, data }: RaftLogEntry): RaftRequest | undefined {
-  return (type === 'normal' ? data : (data as { context: unknown }).context) as RaftRequest | undefined
+  return (type === 'normal' ? data : (data as { context: unknown }).context) as
+    | RaftRequest
+    | undefined
 }
 
 /** A member's applied state, as stored in a Raft snapshot. */

@@ -9,6 +9,7 @@ import {
   clientPort,
   type DeleteRangeRequest,
   type DeleteRangeResponse,
+  type EtcdEvent,
   type EtcdRequest,
   type EtcdResult,
   etcdFailure,
@@ -24,7 +25,6 @@ import {
   type TxnResponse,
   type WatchClosed,
   type WatchCommand,
-  type EtcdEvent,
   type WatchMessage,
   type WatchRequest,
   watchAckEvents,
@@ -33,6 +33,7 @@ import type { ClientTls } from './tls'
 
 export type {
   Compare,
+  EtcdEvent,
   EtcdFailure,
   EtcdResult,
   KeyValue,
@@ -42,7 +43,6 @@ export type {
   TxnRequest,
   TxnResponse,
   WatchClosed,
-  EtcdEvent,
   WatchRequest,
 } from './rpc'
 export { prefixEnd } from './rpc'

@@ -1,4 +1,4 @@
-import type { RaftLogEntry, HardState, RaftState } from '../raft'
+import type { HardState, RaftLogEntry, RaftState } from '../raft'
 import type { RaftRequest } from './applier'
 import type { MemberIdentity } from './initial-cluster'
 import type { KvStore } from './mvcc/store'

@@ -1,6 +1,6 @@
 // Reads and writes everything that a member keeps on disk, while no member needs to run.
 import type { Disk } from '../../sim/disk'
-import type { RaftLogEntry, HardState } from '../raft'
+import type { HardState, RaftLogEntry } from '../raft'
 import { Applier, type MemberSnapshot } from './applier'
 import { DatabaseSize, type FileSize } from './database-size'
 import type { InitialCluster, MemberIdentity } from './initial-cluster'

@@ -1,13 +1,13 @@
 import type { Peer } from '../../sim/network'
 import type { ProcessEnv, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
-import type { RaftLogEntry, RaftLogger, Message, ReadState, SoftState } from '../raft'
+import type { Message, RaftLogEntry, RaftLogger, ReadState, SoftState } from '../raft'
 import {
   type AppliedWrite,
   Applier,
   type MemberSnapshot,
-  type RaftRequest,
   proposalOf,
+  type RaftRequest,
   toEntry,
 } from './applier'
 import { ClientService } from './client-service'
@@ -19,13 +19,20 @@ import { Lessor } from './lessor'
 import { log, raftLogger } from './log'
 import { readIdentity, sizeFileIn } from './member-data'
 import { addressOf, hostOf, type Membership, nodeIdOf, toConfChange } from './membership'
-import { MirrorReadService } from './mirror-read-service'
 import { KvStore } from './mvcc/store'
 import { type PeerMessage, PeerService, type Sender } from './peer-transport'
 import { Proposals } from './proposals'
 import { RaftDriver, type StateMachine } from './raft-driver'
 import { ReadBarrier } from './read-barrier'
-import { type EtcdAlarm, clientPort, type KeyValue, peerPort, prefixEnd, type EtcdEvent } from './rpc'
+import { ReadOnlyRangeService } from './read-only-range-service'
+import {
+  clientPort,
+  type EtcdAlarm,
+  type EtcdEvent,
+  type KeyValue,
+  peerPort,
+  prefixEnd,
+} from './rpc'
 import { type ServerTls, TlsListener } from './tls'
 import { WatchHub } from './watch-hub'
 
@@ -207,7 +214,7 @@ export class EtcdMember implements StateMachine {
     })
     env.network.listen(peerPort, peers)
     env.network.listen(clientPort, this.#service)
-    new MirrorReadService(env.mirror, {
+    new ReadOnlyRangeService(env.readOnly, {
       identity,
       membership,
       listener: this.clientListener,

@@ -5,19 +5,19 @@ import { type Micros, seconds } from '../../sim/time'
 import {
   type ConfChangeSingle,
   type ConfState,
-  type RaftLogEntry,
   type HardState,
-  type RaftLogger,
   MemoryStorage,
   type Message,
   makeMessage,
   RaftInvariantError,
+  type RaftLogEntry,
+  type RaftLogger,
+  type RaftStatus,
   RawNode,
   type ReadState,
   type Ready,
   type Snapshot,
   type SoftState,
-  type RaftStatus,
 } from '../raft'
 import { log } from './log'
 import { Quiescer } from './quiescer'

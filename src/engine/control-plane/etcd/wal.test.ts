@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { VirtualDisk } from '../../sim/disk'
 import { randomStream } from '../../sim/random'
 import type { Runnable } from '../../sim/runnable'
-import { EMPTY_CONF_STATE, type RaftLogEntry, type HardState, type Snapshot } from '../raft'
+import { EMPTY_CONF_STATE, type HardState, type RaftLogEntry, type Snapshot } from '../raft'
 import { Wal } from './wal'
 
 const initial = { metadata: { confState: EMPTY_CONF_STATE, index: 1, term: 1 }, data: 'empty' }

@@ -1,7 +1,7 @@
 import type { Disk } from '../../sim/disk'
 import type { Future } from '../../sim/task'
 import { assert } from '../../std/assert'
-import type { RaftLogEntry, HardState, Snapshot } from '../raft'
+import type { HardState, RaftLogEntry, Snapshot } from '../raft'
 
 /** The number of records in a WAL segment after which a new segment is started. */
 const segmentRecordsDefault = 4_096

@@ -3,9 +3,9 @@ import { rangeBound } from './mvcc/key-index'
 import { withoutPrevious } from './mvcc/shared-events'
 import type { KvStore } from './mvcc/store'
 import {
+  type EtcdEvent,
   type WatchClosed,
   type WatchCommand,
-  type EtcdEvent,
   type WatchMessage,
   type WatchRequest,
   watchAckEvents,

@@ -4,12 +4,12 @@ import { hex } from './invariant'
 import { isLocalTarget } from './message'
 import type { ConfState } from './types'
 import {
-  type RaftLogEntry,
-  type LogEntryType,
   type HardState,
   LOCAL_APPEND_THREAD,
+  type LogEntryType,
   type Message,
   NONE,
+  type RaftLogEntry,
   type Ready,
   type Snapshot,
   type SoftState,

@@ -15,12 +15,11 @@ export { RaftInvariantError } from './invariant'
 export { MemoryStorage } from './log/memory-storage'
 export type { RaftLogger } from './logger'
 export { makeMessage } from './message'
-export { type InitialMember, RawNode, type RaftStatus } from './raw-node'
+export { type InitialMember, type RaftStatus, RawNode } from './raw-node'
 export type { Progress } from './tracker/progress'
 export {
   type Config,
   type ConfState,
-  type RaftLogEntry,
   type EntrySize,
   type HardState,
   LOCAL_APPEND_THREAD,
@@ -29,11 +28,12 @@ export {
   type MessageType,
   NONE,
   type ProposeError,
+  type RaftLogEntry,
   type RaftState,
+  type RaftStorage,
   type ReadState,
   type Ready,
   type Snapshot,
   type SoftState,
   type StepError,
-  type RaftStorage,
 } from './types'

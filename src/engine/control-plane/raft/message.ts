@@ -1,11 +1,11 @@
 // Builds and classifies Raft messages. The predicates are those in etcd-io/raft's `util.go`.
 import { panic } from './invariant'
 import {
-  type RaftLogEntry,
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
   type Message,
   type MessageType,
+  type RaftLogEntry,
   type Snapshot,
 } from './types'
 

@@ -3,20 +3,20 @@ import {
   type Config,
   type ConfState,
   EMPTY_CONF_STATE,
-  type RaftLogEntry,
+  type InitialMember,
   MemoryStorage,
   type Message,
   type MessageType,
   makeMessage,
   NONE,
-  type InitialMember,
   type ProposeError,
   RaftInvariantError,
+  type RaftLogEntry,
+  type RaftStorage,
   RawNode,
   type ReadState,
   type Ready,
   type StepError,
-  type RaftStorage,
 } from './index'
 
 function confStateOf(voters: number[], learners: number[] = []): ConfState {

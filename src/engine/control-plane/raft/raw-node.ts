@@ -25,11 +25,11 @@ import type { Progress } from './tracker/progress'
 import type { ConfState } from './types'
 import {
   type Config,
-  type RaftLogEntry,
   type HardState,
   type Message,
   NONE,
   type ProposeError,
+  type RaftLogEntry,
   type RaftState,
   type ReadState,
   type Ready,

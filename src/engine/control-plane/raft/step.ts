@@ -7,7 +7,7 @@ import { stepCandidate } from './step-candidate'
 import { stepFollower } from './step-follower'
 import { propose, stepLeader } from './step-leader'
 import { describeConfig } from './tracker/config'
-import { type RaftLogEntry, type Message, NONE, type Snapshot, type StepError } from './types'
+import { type Message, NONE, type RaftLogEntry, type Snapshot, type StepError } from './types'
 
 /**
  * Processes one message: first the term rules (Raft 5.1), then the step function of the current

@@ -3,11 +3,11 @@
 import { makeMessage } from './message'
 import type { Raft } from './raft'
 import {
-  type RaftLogEntry,
   type HardState,
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
   type Message,
+  type RaftLogEntry,
   type Snapshot,
 } from './types'
 

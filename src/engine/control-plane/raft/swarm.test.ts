@@ -4,12 +4,12 @@ import {
   type ConfChangeSingle,
   type ConfState,
   confChangeOf,
-  type RaftLogEntry,
   type HardState,
   LOCAL_APPEND_THREAD,
   LOCAL_APPLY_THREAD,
   MemoryStorage,
   type Message,
+  type RaftLogEntry,
   RawNode,
   type Ready,
   type Snapshot,
@@ -167,7 +167,11 @@ class Machine {
     return true
   }
 
-  persist(hard: HardState | undefined, entries: readonly RaftLogEntry[], snapshot?: Snapshot): void {
+  persist(
+    hard: HardState | undefined,
+    entries: readonly RaftLogEntry[],
+    snapshot?: Snapshot,
+  ): void {
     if (snapshot !== undefined) this.storage.applySnapshot(snapshot)
     this.storage.append(entries)
     if (hard === undefined) return

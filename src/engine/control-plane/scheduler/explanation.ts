@@ -1,7 +1,7 @@
 // Summarizes a scheduling decision for the cause record, which keeps thousands of them.
 import { constraintPlugins, type DecisionRule } from '../../client/rules'
 import type { Decision, DecisionTable } from '../../sim/causes'
-import type { SchedulingDecision, NodeScores } from './cycle'
+import type { NodeScores, SchedulingDecision } from './cycle'
 import { formatReasonCounts } from './diagnosis'
 import type { Rejection } from './framework'
 

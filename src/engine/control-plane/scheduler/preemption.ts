@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { Random } from '../../sim/random'
 import { SchedulingAttempt } from './attempt'
-import { type DisruptionBudget, budgetsFor, partitionByBudgetViolation } from './budgets'
+import { budgetsFor, type DisruptionBudget, partitionByBudgetViolation } from './budgets'
 import type { SchedulingCycle, SchedulingDecision } from './cycle'
 import type { PreemptionOutcome } from './diagnosis'
 import type { ClusterInfo } from './framework'

@@ -9,8 +9,8 @@ import { metricFailureOf, noMetricsApi } from '../../lab/explanations/metric-fai
 import { capitalize, formatCount } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, CaptionDraft } from './context'
-import { about, type ObjectChange, type Narrator, reportAction } from './narrator'
+import type { CaptionDraft, Context } from './context'
+import { about, type Narrator, type ObjectChange, reportAction } from './narrator'
 
 type Autoscaler = HorizontalPodAutoscaler
 

@@ -8,8 +8,14 @@ import { effectText } from '../effects/effect-text'
 import { podEndOf } from '../effects/pod-ends'
 import { wordsOf } from '../statements/statement'
 import type { Context } from './context'
-import { about, beginsDeletion, type ObjectChange, type Narrator } from './narrator'
-import { type PodTrouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
+import { about, beginsDeletion, type Narrator, type ObjectChange } from './narrator'
+import {
+  type PodTrouble,
+  troubleOf,
+  troubleReasons,
+  troubleText,
+  watchReadiness,
+} from './pod-trouble'
 import { recoveryPeriod } from './workloads'
 
 /** A bare pod that isn't ready yet, or has a problem. */

@@ -11,8 +11,8 @@ import type { CauseStep, StepId } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, CaptionDraft } from './context'
-import { about, type ObjectChange, type Narrator } from './narrator'
+import type { CaptionDraft, Context } from './context'
+import { about, type Narrator, type ObjectChange } from './narrator'
 import { idOf } from './object-index'
 
 /** A pod is behind once its queue has taken this long in two samples, and until it is short again. */

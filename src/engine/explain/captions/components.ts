@@ -6,7 +6,7 @@ import type { CauseStep } from '../../sim/causes'
 import { exitTerminated } from '../../sim/running-process'
 import { minutes } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, CaptionDraft, CaptionGroup } from './context'
+import type { CaptionDraft, CaptionGroup, Context } from './context'
 import { leaderRoles } from './leaders'
 import { machineSubjects, type Narrator, namesOrCount } from './narrator'
 

@@ -100,7 +100,11 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   }
 
   /** Adds `name` to the recent caption with the same `key`, or else adds a caption for it. */
-  group(key: string, name: string, draftOf: (names: readonly string[]) => CaptionDraft): CaptionGroup {
+  group(
+    key: string,
+    name: string,
+    draftOf: (names: readonly string[]) => CaptionDraft,
+  ): CaptionGroup {
     for (const [old, { time }] of this.#groups) {
       if (this.now - time >= captionSpanMax) this.#groups.delete(old)
     }

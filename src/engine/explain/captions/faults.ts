@@ -16,7 +16,7 @@ import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
-import type { Context, CaptionDraft } from './context'
+import type { CaptionDraft, Context } from './context'
 import {
   type ActionCaption,
   itsPods,
@@ -202,7 +202,11 @@ function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): CaptionDraft 
   return { ...fault, tone: 'warn', reason: 'Slow disk', ...report }
 }
 
-function slowLinksDraft({ machine, latency, lossPermille = 0 }: Command<'slowLinks'>): CaptionDraft {
+function slowLinksDraft({
+  machine,
+  latency,
+  lossPermille = 0,
+}: Command<'slowLinks'>): CaptionDraft {
   const extra = parseDuration(latency) ?? 0
   if (extra === 0 && lossPermille === 0) {
     const report = reportAction(`The network of ${machine}`, 'is back to full speed')

@@ -5,7 +5,7 @@ import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { ClusterFacts, Visit } from './cluster-facts'
 import type { Context } from './context'
-import type { ObjectChange, Narrator } from './narrator'
+import type { Narrator, ObjectChange } from './narrator'
 import { idOf } from './object-index'
 import { isWorkloadKind, workloadProgress } from './workload-progress'
 

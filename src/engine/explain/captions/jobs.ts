@@ -5,7 +5,7 @@ import { formatCount } from '../../lab/explanations/words'
 import { triesStatement } from '../results/job-tries'
 import { wordsOf } from '../statements/statement'
 import type { Context } from './context'
-import { about, type ObjectChange, type Narrator, unknownActor } from './narrator'
+import { about, type Narrator, type ObjectChange, unknownActor } from './narrator'
 import { idOf } from './object-index'
 import { troubleOf, troubleText } from './pod-trouble'
 

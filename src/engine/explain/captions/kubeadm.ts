@@ -4,7 +4,7 @@ import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'
 import { leaderRoles } from './leaders'
-import { type ObjectChange, machineSubjects, type Narrator } from './narrator'
+import { machineSubjects, type Narrator, type ObjectChange } from './narrator'
 
 const kubeadmVerbs = ['resetMachine', 'initCluster', 'finishPhase']
 /** Every new Node lacks a network until it has a pod CIDR, which takes less time than this. */

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import type { CauseStep } from '../../sim/causes'
 import type { Context } from './context'
-import { type ObjectChange, machineSubjects, type Narrator, subjectOf } from './narrator'
+import { machineSubjects, type Narrator, type ObjectChange, subjectOf } from './narrator'
 
 /** Narrates a shutdown from a shell, a kubelet without a certificate, and workloads' rejected pods. */
 export class KubeletNarrator implements Narrator {

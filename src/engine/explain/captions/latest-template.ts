@@ -11,7 +11,11 @@ const revisionOf = (object: KubeObject | undefined) =>
  * Whether a pod has its workload's latest template, by the revision that the controller assigned.
  * False for every pod until the controller has observed the workload's spec.
  */
-export function hasLatestTemplate(pod: Pod, workload: RollingWorkload, { index }: Context): boolean {
+export function hasLatestTemplate(
+  pod: Pod,
+  workload: RollingWorkload,
+  { index }: Context,
+): boolean {
   const { labels = {}, namespace } = pod.metadata
   const { generation = 0, annotations } = workload.metadata
   if (workload.kind === 'DaemonSet') {

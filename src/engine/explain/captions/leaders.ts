@@ -1,7 +1,7 @@
 import type { Lease } from '../../api/generated/coordination-v1'
 import { formatList, pluralize } from '../../lab/explanations/words'
 import type { Context } from './context'
-import { type ObjectChange, machineSubjects, type Narrator } from './narrator'
+import { machineSubjects, type Narrator, type ObjectChange } from './narrator'
 
 /** The components with a leader election, by the name of their Lease, and their name in captions. */
 export const leaderRoles: ReadonlyMap<string, string> = new Map([

@@ -10,13 +10,13 @@ import type { Micros } from '../../sim/time'
 import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { podEndOf } from '../effects/pod-ends'
-import { type Context, captionSpanMax, type CaptionDraft } from './context'
+import { type CaptionDraft, type Context, captionSpanMax } from './context'
 import {
-  type ObjectChange,
   itsPods,
   machineSubjects,
   type Narrator,
   namesOrCount,
+  type ObjectChange,
   subjectOf,
   subjectsMax,
   unknownActor,

@@ -3,7 +3,7 @@ import { keyOf } from '../../api/object'
 import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
-import { type ObjectChange, type Narrator, subjectOf, subjectsMax } from './narrator'
+import { type Narrator, type ObjectChange, subjectOf, subjectsMax } from './narrator'
 import { troubleReasons } from './pod-trouble'
 
 /** A standby has taken over a released Lease, and bound the pod, after this time. */

@@ -5,14 +5,14 @@ import { pluralize } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
-import type { Context, CaptionGroup } from './context'
+import type { CaptionGroup, Context } from './context'
 import { evictionForecast, replaceablePods } from './eviction-forecast'
 import {
-  type ObjectChange,
   itsPods,
   machineSubjects,
   type Narrator,
   namesOrCount,
+  type ObjectChange,
   reportAction,
   unknownActor,
 } from './narrator'

@@ -2,7 +2,13 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { pluralize } from '../../lab/explanations/words'
 import type { Context } from './context'
-import { type ObjectChange, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
+import {
+  machineSubjects,
+  type Narrator,
+  namesOrCount,
+  type ObjectChange,
+  subjectOf,
+} from './narrator'
 
 /** What is low on a Node that has each pressure condition. */
 const shortages = { MemoryPressure: 'memory', DiskPressure: 'disk space', PIDPressure: 'PIDs' }

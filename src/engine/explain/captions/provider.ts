@@ -3,12 +3,12 @@ import type { LabCommand } from '../../lab/commands/commands'
 import { pluralize } from '../../lab/explanations/words'
 import type { ProviderApiState } from '../../lab/state'
 import type { CauseStep } from '../../sim/causes'
-import type { Context, CaptionDraft } from './context'
+import type { CaptionDraft, Context } from './context'
 import {
-  type ObjectChange,
   machineSubjects,
   type Narrator,
   namesOrCount,
+  type ObjectChange,
   reportAction,
   subjectOf,
 } from './narrator'

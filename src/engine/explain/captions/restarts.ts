@@ -9,7 +9,7 @@ import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { containerEndOf } from '../effects/pod-ends'
 import type { Context, ProbeFailure } from './context'
-import { type ObjectChange, machineSubjects, type Narrator, subjectOf } from './narrator'
+import { machineSubjects, type Narrator, type ObjectChange, subjectOf } from './narrator'
 import { failedProbeOf } from './pod-trouble'
 
 /** The probes whose failure makes the kubelet kill the container, by the reason of their step. */

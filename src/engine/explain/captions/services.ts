@@ -9,7 +9,7 @@ import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import type { Context } from './context'
-import { type ObjectChange, type Narrator, subjectOf } from './narrator'
+import { type Narrator, type ObjectChange, subjectOf } from './narrator'
 
 /** How long a Service may select no pods without a caption. A manifest often creates it first. */
 const emptyGracePeriod = seconds(3)

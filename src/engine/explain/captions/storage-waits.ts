@@ -15,7 +15,7 @@ import type { StorageObjects, StorageWait } from '../storage/storage-objects'
 import { volumeWait } from '../storage/volume-wait'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
-import { type ObjectChange, type Narrator, subjectOf } from './narrator'
+import { type Narrator, type ObjectChange, subjectOf } from './narrator'
 
 /** A wait gets a caption only if its claim has been unchanged for this long. */
 const settleTime = seconds(2)

@@ -7,13 +7,13 @@ import type { LabCommand } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
 import { durationText, pluralize } from '../../lab/explanations/words'
 import { podsText } from '../storage/storage-objects'
-import type { Context, CaptionDraft } from './context'
+import type { CaptionDraft, Context } from './context'
 import {
   beginsDeletion,
-  type ObjectChange,
   machineSubjects,
   type Narrator,
   namesOrCount,
+  type ObjectChange,
   reportAction,
   subjectOf,
 } from './narrator'
@@ -57,7 +57,8 @@ export class StorageNarrator implements Narrator {
     const { kind } = change
     if (kind === 'PersistentVolumeClaim')
       this.#narrateClaim(change as ObjectChange<PersistentVolumeClaim>)
-    else if (kind === 'PersistentVolume') this.#narrateVolume(change as ObjectChange<PersistentVolume>)
+    else if (kind === 'PersistentVolume')
+      this.#narrateVolume(change as ObjectChange<PersistentVolume>)
     else if (kind === 'VolumeAttachment')
       this.#narrateAttachment(change as ObjectChange<VolumeAttachment>)
     else if (kind === 'Node') this.#narrateTaint(change as ObjectChange<Node>)

@@ -10,20 +10,26 @@ import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
 import { autoscalingSentences } from './autoscalers'
-import type { Context, CaptionDraft } from './context'
+import type { CaptionDraft, Context } from './context'
 import { hasLatestTemplate } from './latest-template'
 import {
   type ActionCaption,
   about,
   beginsDeletion,
-  type ObjectChange,
   itsPods,
   type Narrator,
+  type ObjectChange,
   reportAction,
   unknownActor,
 } from './narrator'
 import { idOf } from './object-index'
-import { type PodTrouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
+import {
+  type PodTrouble,
+  troubleOf,
+  troubleReasons,
+  troubleText,
+  watchReadiness,
+} from './pod-trouble'
 import {
   isWorkloadKind,
   type RollingWorkload,
@@ -209,7 +215,12 @@ export class WorkloadNarrator implements Narrator {
     if (open && (open.reports.size > 0 || isRollout(open.cause))) this.#updateEpisode(id)
   }
 
-  #reportTrouble(workload: RollingWorkload, episode: Episode, trouble: PodTrouble, affected: number): void {
+  #reportTrouble(
+    workload: RollingWorkload,
+    episode: Episode,
+    trouble: PodTrouble,
+    affected: number,
+  ): void {
     const context = this.#context
     const { kind, ahead } = trouble
     const report = episode.reports.get(kind)

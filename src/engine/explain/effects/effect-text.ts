@@ -1,4 +1,4 @@
-// The words of every effect: a sentence for results and captions, and a label for beats.
+// The words of every effect: a sentence for results and captions, and a label for auto-pauses.
 import { machineNames } from '../../lab/diagnosis/wording'
 import { distinctName, indexNames } from '../../lab/explanations/distinct-names'
 import type { Effect, Happening, Reasons } from '../../lab/explanations/effect'
@@ -179,6 +179,6 @@ const endLabels: { readonly [reason in Reasons['ended']]?: (pods: string) => str
   ownerGone: (pods) => `saw no owner: deleted ${pods}`,
 }
 
-/** Returns what the actor did to `pods`, for a beat. */
+/** Returns what the actor did to `pods`, for an auto-pause. */
 export const endLabel = ({ reason }: Pick<Happening<'ended'>, 'reason'>, pods: string): string =>
   endLabels[reason]?.(pods) ?? `deleted ${pods}`

@@ -2,7 +2,7 @@ import { formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseRecord } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
-import { Context, type CaptionDraft } from '../captions/context'
+import { type CaptionDraft, Context } from '../captions/context'
 
 /** The number of captions with the same reason that a burst can have. The last one counts the rest. */
 const burstCaptionsMax = 5

@@ -17,7 +17,10 @@ import { controllerNameOf, isManualRun } from './writers'
 /** Kubernetes has used `to 3`, `to 3 from 2` and `from 2 to 3`. */
 const scalingMessage = /Scaled (up|down) replica set (\S+)(?: from (\d+))? to (\d+)(?: from (\d+))?/
 
-export const watchEvidence: StepEvidence = { source: 'Watch', text: 'This page received the change.' }
+export const watchEvidence: StepEvidence = {
+  source: 'Watch',
+  text: 'This page received the change.',
+}
 
 /** Returns the owner's Event of this reason and time that names the object. Undefined if there is none. */
 export function ownerEvent(
@@ -87,7 +90,12 @@ function changesSpec({ before, after }: ObservedWrite): boolean {
   return !!before && !!after && !semanticEqual((before as Node).spec, (after as Node).spec)
 }
 
-function entryEvidence({ manager, operation, subresource, time }: ManagedFieldsEntry): StepEvidence {
+function entryEvidence({
+  manager,
+  operation,
+  subresource,
+  time,
+}: ManagedFieldsEntry): StepEvidence {
   const text = `${operation}${subresource ? ` of ${subresource}` : ''} by ${manager}`
   return { source: 'metadata.managedFields', text: time ? `${text} at ${time}` : text }
 }

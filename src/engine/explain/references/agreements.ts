@@ -25,7 +25,7 @@ export interface Agreement {
   /** The fields whose value it may have. For a map of labels, the labels that it may have. */
   readonly choices: readonly LinkedField[]
   /** The choices that it refers to now. */
-  readonly partners: readonly LinkedField[]
+  readonly matches: readonly LinkedField[]
   /** True if the choices refer to this field, as mounts do to a volume. It needs none of them. */
   readonly isTarget?: true
 }
@@ -39,11 +39,19 @@ type Agreements = Iterable<Agreement>
 export const wordOf = ({ object, path, part }: LinkedField): unknown =>
   part === 'key' ? path.at(-1) : valueAt(object, path)
 
-const fieldAt = (object: KubeObject, ...path: FieldPath): LinkedField => ({ object, path, part: 'value' })
+const fieldAt = (object: KubeObject, ...path: FieldPath): LinkedField => ({
+  object,
+  path,
+  part: 'value',
+})
 
-function agreement(field: LinkedField, choices: readonly LinkedField[], eligible = choices): Agreement {
+function agreement(
+  field: LinkedField,
+  choices: readonly LinkedField[],
+  eligible = choices,
+): Agreement {
   const word = wordOf(field)
-  return { field, choices, partners: word ? eligible.filter((one) => wordOf(one) === word) : [] }
+  return { field, choices, matches: word ? eligible.filter((one) => wordOf(one) === word) : [] }
 }
 
 export function* agreementsOf(object: KubeObject, list: ListObjects): Agreements {
@@ -163,14 +171,14 @@ function* labelAgreements(
   choices: readonly LinkedField[],
   eligible: readonly LinkedField[],
 ): Agreements {
-  yield { field: map, choices, partners: [] }
+  yield { field: map, choices, matches: [] }
   for (const label of labelsAt(map.object, map.path)) {
     const key = label.path.at(-1)
     yield agreement(label, withKey(choices, key), withKey(eligible, key))
   }
 }
 
-/** A label is a partner only if the whole selector matches its pods. */
+/** A label is a matching field only if the whole selector matches its pods. */
 function* selectorAgreements(
   object: KubeObject,
   path: FieldPath,
@@ -184,7 +192,8 @@ function* selectorAgreements(
   const choices = workloads.flatMap(labelsOf)
   const selected = selectedBy(selector, workloads).flatMap(labelsOf)
   yield* labelAgreements(fieldAt(object, ...matchLabelsPath(object, path)), choices, selected)
-  const keysOf = (labels: readonly LinkedField[]) => labels.map((one): LinkedField => ({ ...one, part: 'key' }))
+  const keysOf = (labels: readonly LinkedField[]) =>
+    labels.map((one): LinkedField => ({ ...one, part: 'key' }))
   for (const [{ key, values }, at] of itemsAt(
     selector.matchExpressions,
     ...path,

@@ -8,7 +8,7 @@ import type {
 import { decodeBase64 } from '../../std/base64'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import { groupBy } from '../../std/group-by'
-import { type ValueOrigin, type ConfigOrigin, type Use, usesOf } from './config-uses'
+import { type ConfigOrigin, type Use, usesOf, type ValueOrigin } from './config-uses'
 
 /** `unknown` if the page may not read the object's values. */
 export type Stored = ConfigMap | Secret | 'missing' | 'unknown'
@@ -163,7 +163,8 @@ function holdingOf(use: Use, scope: Scope): Omit<Holding, 'use'> {
   return { ...found, isStale, outlook, refreshAt }
 }
 
-const isFromSecret = (origin: ValueOrigin) => origin.type === 'key' && origin.source.kind === 'Secret'
+const isFromSecret = (origin: ValueOrigin) =>
+  origin.type === 'key' && origin.source.kind === 'Secret'
 
 /** A Secret's value can also be in a removed key, a `$(NAME)` reference, or a place that two share. */
 function maySpillSecret({ origin, together }: Use, sharing: readonly Use[]): boolean {

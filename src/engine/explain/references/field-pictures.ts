@@ -182,7 +182,11 @@ function match<Kind extends keyof Parts>(
 }
 
 /** A StatefulSet's mount can name a claim template, which has no entry in `volumes`. */
-function volumePicture(workload: KubeObject, spec: PodSpec, mark: PicturePart): FieldPicture | undefined {
+function volumePicture(
+  workload: KubeObject,
+  spec: PodSpec,
+  mark: PicturePart,
+): FieldPicture | undefined {
   const volume: Volume | undefined = listOf(spec.volumes).find((one) => one?.name === mark.item)
   const own = { ...mark, part: 'volume' } as const
   if (!volume) return workload.kind === 'StatefulSet' ? { kind: 'claim', mark: own } : undefined

@@ -62,7 +62,7 @@ function labelKeyAgreements({ field, choices, isTarget }: Agreement): readonly A
     return {
       field: { object: field.object, path: [...field.path, key], part: 'key' },
       choices: labels.map((one): LinkedField => ({ ...one, part: 'key' })),
-      partners: [],
+      matches: [],
     }
   })
 }

@@ -35,7 +35,10 @@ export function partFields(object: KubeObject, noun: ReferencedPart['noun']): re
 }
 
 /** Returns the port of a Service that ingress-nginx uses for a part. Undefined if it finds none. */
-export function nginxPortFor(target: KubeObject | undefined, part: ReferencedPart): ServicePort | undefined {
+export function nginxPortFor(
+  target: KubeObject | undefined,
+  part: ReferencedPart,
+): ServicePort | undefined {
   if (!part.isIngressBackend) return undefined
   return (target as Service | undefined)?.spec?.ports?.find((port) =>
     matchesBackendPort(port, part.value),

@@ -12,7 +12,13 @@ import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { typeOf } from './object-type'
 import { podSpecReferences } from './pod-spec-references'
 import { templateOf } from './pod-template'
-import { itemsAt, type NameReference, type ReferencedPart, partAt, type Reference } from './reference'
+import {
+  itemsAt,
+  type NameReference,
+  partAt,
+  type Reference,
+  type ReferencedPart,
+} from './reference'
 
 type References = Iterable<Reference>
 

@@ -23,7 +23,7 @@ import { type ActionChange, entryId, mergeChanges, type Verb } from './changes'
 import { Incident, isHarm } from './incident'
 import type { Outcome } from './outcome'
 import { ActionPhases } from './phases'
-import { Turnover } from './turnover'
+import { PodChurn } from './pod-churn'
 import { VisitTally } from './visit-tally'
 
 /** A controller's write that has undone one of the user's. */
@@ -101,7 +101,7 @@ export class ActionGroup {
   /** Whether visits were failing when it began. */
   readonly hadEarlierFailures: boolean
   readonly phases: ActionPhases
-  readonly turnover: Turnover
+  readonly churn: PodChurn
   state: GroupState = 'settling'
   /** Its latest input. */
   step: CauseStep
@@ -147,7 +147,7 @@ export class ActionGroup {
     this.incident = healing?.incident
     this.hasUncountedFailure = healing?.hasUncountedFailure ?? false
     this.phases = healing?.phases ?? new ActionPhases()
-    this.turnover = new Turnover()
+    this.churn = new PodChurn()
     this.actions = new Set(healing?.actions)
   }
 
@@ -181,7 +181,10 @@ export class ActionGroup {
   }
 
   /** Undefined if no component has followed such a rule for the workload. */
-  ruleOf<Kind extends DecisionRule['kind']>(kind: Kind, workload: StatementSubject): RuleOf<Kind> | undefined {
+  ruleOf<Kind extends DecisionRule['kind']>(
+    kind: Kind,
+    workload: StatementSubject,
+  ): RuleOf<Kind> | undefined {
     return this.rules.get(`${kind} ${objectId(workload)}`) as RuleOf<Kind> | undefined
   }
 
@@ -226,9 +229,9 @@ export class ActionGroup {
     if (
       step.actor === 'user' &&
       !this.has(step.action) &&
-      step.time > this.turnover.lostAt + readingTime
+      step.time > this.churn.lostAt + readingTime
     )
-      this.turnover.forgetStatedLosses()
+      this.churn.forgetStatedLosses()
     if (step.action) this.actions.add(step.action)
     if (!this.isOpen) this.reopen([])
     this.step = step
@@ -295,8 +298,7 @@ export class ActionGroup {
     if (this.has(action)) for (const id of ids) this.unfinished.delete(id)
     else if (isRoutine(effect, this.earlier) || ids.some((id) => this.#isAnothers(id))) return
     this.effects.add(effect)
-    if (pod && (effect.type === 'added' || effect.type === 'ended'))
-      this.turnover.addPod(pod, effect)
+    if (pod && (effect.type === 'added' || effect.type === 'ended')) this.churn.addPod(pod, effect)
   }
 
   #isAnothers(id: string | undefined): boolean {

@@ -131,7 +131,11 @@ function creationOutcome(
 }
 
 /** For CronJobs, and for workloads that ask for no pods. */
-function idleOutcome(group: ActionGroup, created: readonly ActionChange[], present: Present): Outcome {
+function idleOutcome(
+  group: ActionGroup,
+  created: readonly ActionChange[],
+  present: Present,
+): Outcome {
   const [first, other] = created as [ActionChange, ActionChange?]
   const isCron = created.every(({ object }) => object.kind === 'CronJob')
   const verb = isCron && !(first.object as Job).spec.suspend ? 'scheduled' : 'created'
@@ -154,7 +158,11 @@ function idleOutcome(group: ActionGroup, created: readonly ActionChange[], prese
   return { type, opening, statements: [...statements, ...remarks], tone: 'plain' }
 }
 
-function scalingOutcome(group: ActionGroup, scaled: readonly ActionChange[], facts: Facts): Outcome {
+function scalingOutcome(
+  group: ActionGroup,
+  scaled: readonly ActionChange[],
+  facts: Facts,
+): Outcome {
   const counts = scaled.flatMap(({ object, before, step }): readonly Statement[] => {
     const range = {
       workload: nameOf(object),

@@ -9,7 +9,11 @@ import type { HelmRevision } from '../../lab/inspections/helm-release'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
-import { isWorkloadKind, type RollingWorkload, workloadProgress } from '../captions/workload-progress'
+import {
+  isWorkloadKind,
+  type RollingWorkload,
+  workloadProgress,
+} from '../captions/workload-progress'
 import { isRollout } from '../captions/workload-text'
 import { causeOf, pastTemplatesMax } from '../captions/workloads'
 import { nameOf } from '../diagnosis/verdict'

@@ -34,14 +34,14 @@ export class Groups {
   }
 
   /**
-   * Whether a request that was blocked at `time` has the first place. It loses that to the next input,
+   * Whether a request that was blocked at `time` has the result line. It loses that to the next input,
    * and after a while to a result that wasn't finished or had a fresh loss.
    */
   yieldsTo(time: Micros): boolean {
     if (!this.front) return true
-    const { step, state, to, turnover } = this.front
+    const { step, state, to, churn } = this.front
     if (time < Math.max(this.shownAt, step.time)) return false
-    const hasNews = state === 'working' || to > time || turnover.lostAt + readingTime > time
+    const hasNews = state === 'working' || to > time || churn.lostAt + readingTime > time
     return !hasNews || this.#sources.now() < time + readingTime
   }
 

@@ -1,4 +1,4 @@
-// What the first place says about a group that has no outcome yet, or is stuck.
+// What the result line says about a group that has no outcome yet, or is stuck.
 
 import { writeOf } from '../../client/causes'
 import { commandRoles } from '../../lab/commands/command-roles'
@@ -52,7 +52,7 @@ export function interimNotes(group: ActionGroup, diagnosis: Diagnosis, facts: Fa
     statements: surprises,
     absence: absenceOf(group, diagnosis, facts),
     reversal: reversalStatement(group, facts.objects),
-    losses: group.turnover.losses(facts.objects),
+    losses: group.churn.losses(facts.objects),
     tries,
   }
 }
@@ -61,7 +61,7 @@ interface Situation {
   readonly diagnosis: Diagnosis
   readonly now: Micros
   readonly notes: InterimNotes | undefined
-  /** In the order of the second place. */
+  /** In the order of the problem line. */
   readonly alarms: readonly Alarm[]
 }
 
@@ -91,8 +91,8 @@ export function interimOf(
   const isAlarmed = obstacles.some((one) => one.type !== 'machine' && isAlarm(one))
   const progress = isAlarmed || tries ? [] : progressOf(group, diagnosis, now)
   const isWhole =
-    incident?.isOver && obstacles.length === 0 && !progress[0] && !group.turnover.unreplacedIds[0]
-  // The second place has room for one cause, and Kubernetes works on the others meanwhile.
+    incident?.isOver && obstacles.length === 0 && !progress[0] && !group.churn.unreplacedIds[0]
+  // The problem line has room for one cause, and Kubernetes works on the others meanwhile.
   const coming =
     alarms[0]?.entry.state === 'stuck' &&
     alarms.find(({ entry }) => entry.counts && entry.wait && problems.includes(entry))

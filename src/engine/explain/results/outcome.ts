@@ -3,7 +3,7 @@ import type { Finish } from '../statements/action-kinds'
 import type { MaybeStatement, Statement } from '../statements/statement'
 import type { Period } from './phases'
 
-/** What the first place says around its three accounts. */
+/** What the result line says around its three accounts. */
 export interface Summary {
   /** The first words of `lab result`. Undefined if those are the headline's. */
   readonly opening?: Statement | undefined

@@ -32,7 +32,7 @@ export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts
   const { period, type, tone, isUnexplained } = outcome
   const micros = period && !group.incident?.isHelped ? period.to - period.from : undefined
   const statements = [
-    ...group.turnover.replacements(type === 'healed' ? { micros } : undefined, facts.objects),
+    ...group.churn.replacements(type === 'healed' ? { micros } : undefined, facts.objects),
     ...outcome.statements,
     ...(tone === 'good' ? [revisionOf(group), standInsOf(group, diagnosis)] : []),
     ...notes,
@@ -40,7 +40,7 @@ export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts
   const isSilent = type === 'deleted' || isUnexplained
   if (!isSilent || group.effects.all.some((effect) => effect.type !== 'left'))
     return { ...outcome, statements: [...statements, ...(group.incident ? [] : routes.major)] }
-  const isExplained = notes.length > 0 || group.turnover.removedClaims.length > 0
+  const isExplained = notes.length > 0 || group.churn.removedClaims.length > 0
   const noEffect = isExplained ? undefined : noEffectOf(group, facts)
   return { ...outcome, type: 'noEffect', statements, noEffect }
 }
@@ -119,7 +119,7 @@ function incidentOutcome(
   const workloads = [...hit].filter((id) => !/^(service\/|dns$)/.test(id))
   if (workloads[0] && workloads.every(isRemoved)) return undefined
   // A workload can be `ok` without the pod that it has lost, as a DaemonSet is after a taint.
-  if (group.turnover.unreplacedIds.some((id) => hit.has(id) && !changes.has(id))) return undefined
+  if (group.churn.unreplacedIds.some((id) => hit.has(id) && !changes.has(id))) return undefined
   // A lost machine often takes a DNS pod along, which the user's app may never notice.
   const isUnhurt = !group.effects.all[0] && visits.failedCount === 0
   if (isUnhurt && hit.size === 1 && hit.has('dns') && machineOutcome(group, diagnosis, facts))

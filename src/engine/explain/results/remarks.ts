@@ -10,7 +10,7 @@ import type { ActionGroup } from './action-group'
 
 /** Returns what the group's objects lack although they are `ok`, such as an external address. */
 export function remarksOf(group: ActionGroup, diagnosis: Diagnosis): readonly Statement[] {
-  const ids = new Set([...group.changes.keys(), ...group.turnover.unreplacedIds])
+  const ids = new Set([...group.changes.keys(), ...group.churn.unreplacedIds])
   return diagnosis.entries
     .filter(
       ({ id, state, cause }) => state === 'ok' && cause && ids.has(id) && !traitsOf(cause).warns,

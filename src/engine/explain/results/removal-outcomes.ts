@@ -105,7 +105,10 @@ export function drainOutcome(
 }
 
 /** Undefined unless a StatefulSet that was deleted or scaled down has left its first missing pod's claim. */
-export function keptClaims(changes: readonly ActionChange[], objects: Facts['objects']): MaybeStatement {
+export function keptClaims(
+  changes: readonly ActionChange[],
+  objects: Facts['objects'],
+): MaybeStatement {
   const keeper = changes.find(({ object, verb }) => {
     if (typeOf(object) !== 'StatefulSet') return false
     const { metadata, spec } = object as StatefulSet

@@ -8,7 +8,12 @@ import type { Micros } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import type { Facts } from '../diagnosis/facts'
 import { withDistinctSubjects } from '../statements/distinct-subjects'
-import { canLead, type ResultSentences, type Sentence, selectLead } from '../statements/select'
+import {
+  canBeHeadline,
+  type ResultSentences,
+  type Sentence,
+  selectResultLine,
+} from '../statements/select'
 import {
   type MaybeStatement,
   rankOf,
@@ -25,10 +30,10 @@ import { type InterimNotes, interimOf } from './interim'
 import type { Outcome } from './outcome'
 import { outcomeOf } from './outcomes'
 import { waitStatements } from './phases'
-import { podAccount } from './pod-account'
+import { summarizePods } from './pod-statements'
 import { workloadsOf } from './progress'
 import { warningsOf } from './remarks'
-import { requestAccount } from './request-account'
+import { summarizeRequests } from './request-statements'
 import { isOutdated, toneOf } from './tone'
 import type { VisitTally } from './visit-tally'
 
@@ -52,19 +57,19 @@ export interface ResultSummary extends Omit<ActionReport, Worded> {
   readonly from: Micros
   /** When its own first input came. That is later if it goes on with an earlier healing. */
   readonly ownFrom: Micros
-  /** The first place's whole account. The first opens `lab result`. */
+  /** The result line's whole summary. The first opens `lab result`. */
   readonly statements: readonly Statement[]
   readonly lead: ResultSentences
   /** Undefined while all is well, and during an ordinary start. */
-  readonly problem: ProblemAccount | undefined
+  readonly problem: ProblemStatements | undefined
 }
 
-export interface ProblemAccount extends Pick<ProblemLine, 'tone' | 'source' | 'guessedPod'> {
+export interface ProblemStatements extends Pick<ProblemLine, 'tone' | 'source' | 'guessedPod'> {
   readonly statements: readonly Statement[]
   readonly others: readonly Statement[]
 }
 
-export function accountOf(group: ActionGroup, present: Present): ResultSummary {
+export function summarizeResult(group: ActionGroup, present: Present): ResultSummary {
   const { diagnosis, now } = present
   const problems = group.problemsIn(diagnosis)
   const alarms = rankedAlarms(group, problems, present)
@@ -76,8 +81,8 @@ export function accountOf(group: ActionGroup, present: Present): ResultSummary {
     : !isStuck || problems.some(({ wait }) => wait)
   const spent = outcome?.period ? group.phases.spentIn(outcome.period) : []
   const namesToleration = spent.some(({ setting }) => setting?.startsWith('tolerationSeconds'))
-  const pods = podAccount(group, { counted: summary.counted ?? [], diagnosis, namesToleration })
-  const requests = requestAccount(group, outcome, present)
+  const pods = summarizePods(group, { counted: summary.counted ?? [], diagnosis, namesToleration })
+  const requests = summarizeRequests(group, outcome, present)
   const warnings = warningsOf(group, diagnosis).filter(
     ({ cause }) => outcome || traitsOf(cause).warns === 'always',
   )
@@ -104,9 +109,9 @@ export function accountOf(group: ActionGroup, present: Present): ResultSummary {
     ...(isOpen || losses.some(Boolean) ? [] : (outcome?.noEffect ?? [])),
     !requests.rejection && requests.aside,
   ])
-  const opening = summary.opening ?? (found.some(canLead) ? undefined : inputOf(group))
+  const opening = summary.opening ?? (found.some(canBeHeadline) ? undefined : inputOf(group))
   const all = statementsOf([...losses, opening, ...found])
-  const lead = selectLead(all)
+  const lead = selectResultLine(all)
   const shown = [opening, lead.headline.statement, lead.detail?.statement]
   const isBackground = (one: Statement) => rankOf(one) === 'background'
   const sorted = all.toSorted((a, b) => Number(isBackground(a)) - Number(isBackground(b)))
@@ -139,8 +144,8 @@ export function accountOf(group: ActionGroup, present: Present): ResultSummary {
   }
 }
 
-/** A refusal is a result. What is wrong stays in the second place. */
-export function refusalAccount(
+/** A refusal is a result. What is wrong stays in the problem line. */
+export function summarizeRefusal(
   { diagnosis, now }: Pick<Present, 'diagnosis' | 'now'>,
   { statements, step, actedAt }: Pick<ResultSummary, 'statements' | 'step' | 'actedAt'>,
 ): ResultSummary {
@@ -152,7 +157,7 @@ export function refusalAccount(
     from: actedAt,
     ownFrom: actedAt,
     statements,
-    lead: selectLead(statements),
+    lead: selectResultLine(statements),
     problem: problemOf(alarms, [], []),
     tone: 'warn',
     isOpen: false,
@@ -169,7 +174,7 @@ export function refusalAccount(
 const topicsOf = (statements: readonly MaybeStatement[]): string =>
   statementsOf(statements).map(topicOf).join()
 
-/** Puts an account into words. */
+/** Puts a summary into words. */
 export function reportOf(
   { from: _, ownFrom: __, statements, lead, problem, ...rest }: ResultSummary,
   { entries }: Diagnosis,
@@ -239,7 +244,7 @@ function rankedAlarms(
   return alarmsOf(entries, now).toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** Returns the alarms whose entries the first place isn't about. */
+/** Returns the alarms whose entries the result line isn't about. */
 function unstated(alarms: readonly Alarm[], statements: readonly Statement[]): readonly Alarm[] {
   const stated = statements.flatMap((one) => ('entry' in one ? one.entry : []))
   const isSame = (a: Entry, b: Entry) =>
@@ -252,7 +257,7 @@ function problemOf(
   alarms: readonly Alarm[],
   own: readonly Entry[],
   failing: readonly Statement[],
-): ProblemAccount | undefined {
+): ProblemStatements | undefined {
   const causes = alarms.map((alarm): Statement => ({ kind: 'alarm', ...alarm }))
   if (failing[0]) return { statements: failing, others: causes, tone: 'warn' }
   if (!alarms[0]) return undefined

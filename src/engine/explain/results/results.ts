@@ -22,7 +22,7 @@ import { WORKLOAD_TYPES } from '../references/pod-template'
 import type { Statement } from '../statements/statement'
 import { writtenRevision } from '../stories/helm-steps'
 import { type ActionGroup, type Assessment, isRoutine } from './action-group'
-import { AssessmentTimer, type AssessmentClock } from './assessment-timer'
+import { type AssessmentClock, AssessmentTimer } from './assessment-timer'
 import { ChangeReader, entryId, replicasOf } from './changes'
 import { denialsOf } from './denials'
 import { Groups } from './groups'
@@ -32,10 +32,10 @@ import { updateOutages } from './outages'
 import { outcomeOf } from './outcomes'
 import { sharesResult } from './own-facts'
 import { ActionPhases } from './phases'
+import { isLoss } from './pod-churn'
 import { refusalsOf } from './refusals'
-import { type ResultSummary, accountOf, refusalAccount, reportOf } from './report'
+import { type ResultSummary, reportOf, summarizeRefusal, summarizeResult } from './report'
 import { reversalOf } from './reversals'
-import { isLoss } from './turnover'
 import { VisitTally } from './visit-tally'
 
 /** The lab commands that only send requests, or prepare a cluster. They get no result. */
@@ -124,7 +124,7 @@ export class Results {
   }
 
   /** Returns the statements that a diagnosis of the present gives. Undefined before the first action. */
-  account(diagnosis: Diagnosis): ResultSummary | undefined {
+  resultSummary(diagnosis: Diagnosis): ResultSummary | undefined {
     const group = this.#groups.front
     const { facts, refusedWrites } = this.#sources
     const refused = refusedWrites().filter(({ action, at }) =>
@@ -141,13 +141,13 @@ export class Results {
         ? { statements: [{ kind: 'nothingChanged' }, ...refusals], at: refused[0].at }
         : undefined
     const blocked = this.#blockedAfter(refused.at(-1)?.at ?? -1) ?? refusal
-    const hasLaterLoss = notes?.losses.some(Boolean) && group!.turnover.lostAt > (blocked?.at ?? 0)
-    if (!blocked || hasLaterLoss) return group && accountOf(group, present)
+    const hasLaterLoss = notes?.losses.some(Boolean) && group!.churn.lostAt > (blocked?.at ?? 0)
+    if (!blocked || hasLaterLoss) return group && summarizeResult(group, present)
     const { statements, at: actedAt } = blocked
-    return refusalAccount(present, { statements, actedAt, step: group?.step.id ?? 0 })
+    return summarizeRefusal(present, { statements, actedAt, step: group?.step.id ?? 0 })
   }
 
-  /** Undefined unless the latest blocked request came after `time`, and still has the first place. */
+  /** Undefined unless the latest blocked request came after `time`, and still has the result line. */
   #blockedAfter(time: Micros): Blocked | undefined {
     const stop = this.#sources.edgeStop()
     const stopped: Blocked | undefined = stop && {
@@ -158,10 +158,10 @@ export class Results {
     return latest && latest.at > time && this.#groups.yieldsTo(latest.at) ? latest : undefined
   }
 
-  /** Puts the account into words. */
+  /** Puts the summary into words. */
   report(diagnosis: Diagnosis): ActionReport | undefined {
-    const account = this.account(diagnosis)
-    return account && { ...reportOf(account, diagnosis), action: this.#action }
+    const resultSummary = this.resultSummary(diagnosis)
+    return resultSummary && { ...reportOf(resultSummary, diagnosis), action: this.#action }
   }
 
   /** Follows no further action. */
@@ -252,8 +252,8 @@ export class Results {
       if (reversal) group.addReversal(reversal)
       group.noteVersion(object, step.time, !write.after)
       if (typeOf(object) !== 'PersistentVolumeClaim' || step.action?.origin === 'kubarium') continue
-      if (!write.before) group.turnover.newClaims.add(keyOf(object))
-      if (!write.after) group.turnover.addLoss(object as PersistentVolumeClaim, step.time)
+      if (!write.before) group.churn.newClaims.add(keyOf(object))
+      if (!write.after) group.churn.addLoss(object as PersistentVolumeClaim, step.time)
     }
   }
 
@@ -381,10 +381,10 @@ function lostPodOf(effect: Effect, step: CauseStep): Pod | undefined {
   return pod && isLoss(pod, effect) ? pod : undefined
 }
 
-/** A lasting loss belongs in the first place, whichever action has caused it. */
+/** A lasting loss belongs in the result line, whichever action has caused it. */
 function addEffect(group: ActionGroup, effect: Effect, step: CauseStep): void {
   const lost = lostPodOf(effect, step)
-  if (lost) group.turnover.addLoss(lost, step.time)
+  if (lost) group.churn.addLoss(lost, step.time)
   group.addEffect(effect, step.action, podOf(step))
 }
 

@@ -101,7 +101,7 @@ export function updateRuleOf(group: ActionGroup, change: ActionChange) {
 /** A pace holds only for a workload whose number of pods has stayed, and that has lost none otherwise. */
 function paceOf(group: ActionGroup, change: ActionChange): RolloutPace {
   const rule = updateRuleOf(group, change)
-  const { ended } = group.turnover.of(subjectOf(change))
+  const { ended } = group.churn.of(subjectOf(change))
   if (ended.some(({ effect }) => !/^(template|count)$/.test(effect.reason))) return undefined
   if (rule?.kind === 'recreates') return 'all'
   if (rule?.kind !== 'rollingLimits' || change.wasResized) return undefined
@@ -110,7 +110,10 @@ function paceOf(group: ActionGroup, change: ActionChange): RolloutPace {
 }
 
 /** Empty unless the controllers have replaced pods, by rules that they recorded. */
-function replacementOf(group: ActionGroup, rollouts: readonly ActionChange[]): readonly MaybeStatement[] {
+function replacementOf(
+  group: ActionGroup,
+  rollouts: readonly ActionChange[],
+): readonly MaybeStatement[] {
   const [first, second, third] = rollouts as [ActionChange, ActionChange?, ActionChange?]
   const [pace, otherPace] = [paceOf(group, first), second && paceOf(group, second)]
   const workload = subjectOf(first)
@@ -127,7 +130,7 @@ function replacementOf(group: ActionGroup, rollouts: readonly ActionChange[]): r
     ]
   }
   const rule = updateRuleOf(group, first)
-  const { ended, added } = group.turnover.of(workload)
+  const { ended, added } = group.churn.of(workload)
   // Pods that were only removed, or only added, replace none.
   const count = Math.min(
     ended.filter(({ uid }) => !added.some((one) => one.uid === uid)).length,

@@ -44,7 +44,10 @@ export const accessKinds = {
   ]),
   nearMiss: kind(
     'warning',
-    ({ object, text }: Denied & Omit<NearMiss, 'object' | 'field'> & { object: StatementSubject }) =>
+    ({
+      object,
+      text,
+    }: Denied & Omit<NearMiss, 'object' | 'field'> & { object: StatementSubject }) =>
       `${title(object)} ${text}`,
   ),
   roleLacksRule: kind(

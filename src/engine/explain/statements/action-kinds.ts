@@ -61,7 +61,12 @@ export type Undoing =
   | { readonly type: 'restored'; readonly fields: readonly string[] }
 
 /** `source` is the object that the controller works from, and `field` the part of it that decided. */
-export type Reversed = About & { actor: string; undoing: Undoing; source?: StatementSubject; field?: string }
+export type Reversed = About & {
+  actor: string
+  undoing: Undoing
+  source?: StatementSubject
+  field?: string
+}
 
 function undoingText({ object, undoing }: Reversed): string {
   switch (undoing.type) {

@@ -29,7 +29,7 @@ export const clusterKinds = {
   awaited: kind('progress', causeText),
   warning: kind('warning', causeText),
   remark: kind('detail', causeText),
-  /** A cause in the second place. */
+  /** A cause in the problem line. */
   alarm: kind('warning', causeText),
 
   machinesBack: kind(

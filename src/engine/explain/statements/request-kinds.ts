@@ -28,7 +28,12 @@ export function sharesText(shares: PodShares): string {
 }
 
 /** `selector` is undefined if the action has nothing to do with it. */
-type Route = { service: StatementSubject; ready: PodShares; left: PodShares; selector: string | undefined }
+type Route = {
+  service: StatementSubject
+  ready: PodShares
+  left: PodShares
+  selector: string | undefined
+}
 
 const routeText = ({ service, ready, left, selector }: Route) => [
   `${title(service)} now leads to ${sharesText(ready)}${left[0] ? `, and no longer to ${sharesText(left)}` : ''}.`,

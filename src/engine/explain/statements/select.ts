@@ -1,4 +1,4 @@
-// Selects what the narrator's first place shows, by the ranks of the statements' kinds.
+// Selects what the narrator's result line shows, by the ranks of the statements' kinds.
 import type { Rank } from './kind'
 import { rankOf, type Statement, wordsOf } from './statement'
 
@@ -58,10 +58,11 @@ const wordsMax = 32
 
 const textOf = ({ statement, index }: Sentence): string => wordsOf(statement)[index] ?? ''
 
-export const canLead = (statement: Statement): boolean => headlineRanks.includes(rankOf(statement))
+export const canBeHeadline = (statement: Statement): boolean =>
+  headlineRanks.includes(rankOf(statement))
 
-/** Ties in rank go to the earlier statement. At least one statement must satisfy `canLead`. */
-export function selectLead(statements: readonly Statement[]): ResultSentences {
+/** Ties in rank go to the earlier statement. At least one statement must satisfy `canBeHeadline`. */
+export function selectResultLine(statements: readonly Statement[]): ResultSentences {
   const ranked = (rank: Rank) => statements.filter((one) => rankOf(one) === rank)
   const [first] = headlineRanks.flatMap(ranked) as [Statement]
   const headline = { statement: first, index: 0 }

@@ -152,11 +152,14 @@ export const workloadKinds = {
     `${all.workload.name} still has old pods.`,
     heldText(all),
   ]),
-  replaced: kind('point', (all: About & { count: number; pace: RolloutPace; isRollback: boolean }) => {
-    const origin = all.isRollback ? ' from an earlier template' : ''
-    const how = all.pace ? `, ${paceClause(all.pace)}` : ''
-    return `${all.count} pods of ${all.workload.name} were replaced${origin}${how}.`
-  }),
+  replaced: kind(
+    'point',
+    (all: About & { count: number; pace: RolloutPace; isRollback: boolean }) => {
+      const origin = all.isRollback ? ' from an earlier template' : ''
+      const how = all.pace ? `, ${paceClause(all.pace)}` : ''
+      return `${all.count} pods of ${all.workload.name} were replaced${origin}${how}.`
+    },
+  ),
   pacesDiffer: kind(
     'point',
     ({ paces }: { paces: readonly (About & { pace: number | 'all' })[] }) =>

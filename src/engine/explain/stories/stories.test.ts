@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import { stepObject, type Write } from '../../client/causes'
 import type { Story } from '../../lab/explanations/story'
-import { type EventCause, CauseRecord, type StepAction, unknownCause } from '../../sim/causes'
+import { CauseRecord, type EventCause, type StepAction, unknownCause } from '../../sim/causes'
 import { changesMax } from './field-changes'
 import { rowsMax } from './followed-story'
 import { Stories } from './stories'
@@ -29,7 +29,8 @@ const object = (kind: string, name: string, fields: object = {}): KubeObject => 
 function setUp(capacity?: number, machines: Topology = topology) {
   const record = new CauseRecord(() => record.lastId, capacity)
   const stories = new Stories(record, machines)
-  const add = (action: StepAction, cause: EventCause) => record.within(cause, () => record.add(action))
+  const add = (action: StepAction, cause: EventCause) =>
+    record.within(cause, () => record.add(action))
   const write = (actor: string, cause: EventCause, after: KubeObject, before?: KubeObject) => {
     const commit = {
       raftIndex: 9,

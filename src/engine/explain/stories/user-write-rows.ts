@@ -9,7 +9,7 @@ import type { Micros } from '../../sim/time'
 import { processPlace } from './actors'
 import { extensionEffects } from './admission-items'
 import { countOf, displayName, labelOf } from './names'
-import { etcdOf, momentOf, type FoldedRow } from './rows'
+import { etcdOf, type FoldedRow, momentOf } from './rows'
 import type { Topology } from './topology'
 import { changedFields, formatFields } from './write-clauses'
 

@@ -133,7 +133,9 @@ function findKustomizations(paths: readonly string[], classes: Classes) {
       ({ directory, own }) =>
         !all.some((other) => other.parts.has(own) && isBelow(directory, other.directory)),
     )
-    .map(({ directory, files }): AppCandidate => ({ kind: 'kustomization', path: directory, files }))
+    .map(
+      ({ directory, files }): AppCandidate => ({ kind: 'kustomization', path: directory, files }),
+    )
   return { kustomizations, used: new Set(all.flatMap(({ files }) => files)) }
 }
 

@@ -16,7 +16,7 @@ import { faultNotes, faultOf, type PodFault, unreadyGate } from './health'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
 import { allContainersOf, fitPodSpec, withFilesystem } from './pod-spec'
-import { isPod, templateOf, type SourceWorkload } from './workloads'
+import { isPod, type SourceWorkload, templateOf } from './workloads'
 
 const revisionLabel = 'controller-revision-hash'
 const revisionAnnotation = 'deployment.kubernetes.io/revision'

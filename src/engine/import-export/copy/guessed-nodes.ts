@@ -11,7 +11,7 @@ import { type Amounts, amountsOf, podAmounts, sumOf } from '../../api/workloads/
 import { defaultSpec, workersMax } from '../../lab/spec/spec'
 import { groupBy } from '../../std/group-by'
 import { defaultResources } from './nodes'
-import { isPod, templateOf, type SourceWorkload } from './workloads'
+import { isPod, type SourceWorkload, templateOf } from './workloads'
 
 export const zoneLabel = 'topology.kubernetes.io/zone'
 export const hostnameLabel = 'kubernetes.io/hostname'

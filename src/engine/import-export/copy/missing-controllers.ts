@@ -36,7 +36,11 @@ export function standInController(snapshot: CopiedSnapshot, pods: readonly Pod[]
 }
 
 /** The Deployment that a pod's ReplicaSet is named after. Undefined if the source lacks it. */
-function deploymentOf(snapshot: CopiedSnapshot, pod: Pod, replicaSet: string): Deployment | undefined {
+function deploymentOf(
+  snapshot: CopiedSnapshot,
+  pod: Pod,
+  replicaSet: string,
+): Deployment | undefined {
   const suffix = `-${pod.metadata.labels?.[hashLabel]}`
   if (!replicaSet.endsWith(suffix)) return undefined
   const name = replicaSet.slice(0, -suffix.length)

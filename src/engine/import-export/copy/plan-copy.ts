@@ -41,8 +41,8 @@ import {
   groupWorkloads,
   isPod,
   overlappingWorkloads,
-  templateOf,
   type SourceWorkload,
+  templateOf,
 } from './workloads'
 
 /** The largest value of a cloud quota. The real account's quotas are unknown. */
@@ -88,7 +88,11 @@ export function planCopy(objects: readonly KubeObject[], options: CopyOptions = 
   }
 }
 
-function chooseNamespaces(snapshot: CopiedSnapshot, options: CopyOptions, notes: Notes): Set<string> {
+function chooseNamespaces(
+  snapshot: CopiedSnapshot,
+  options: CopyOptions,
+  notes: Notes,
+): Set<string> {
   const found = copyNamespaces(snapshot.all)
   const chosen = new Set(options.namespaces ?? found.flatMap((n) => (n.isSystem ? [] : n.name)))
   for (const { name, count } of found) {
@@ -101,7 +105,11 @@ function chooseNamespaces(snapshot: CopiedSnapshot, options: CopyOptions, notes:
   return chosen
 }
 
-function select(snapshot: CopiedSnapshot, namespaces: ReadonlySet<string>, notes: Notes): Selection {
+function select(
+  snapshot: CopiedSnapshot,
+  namespaces: ReadonlySet<string>,
+  notes: Notes,
+): Selection {
   const real = copyNodes(snapshot.list<Node>('Node'), notes)
   const selected = selectObjects({ snapshot, namespaces, down: real.down, notes })
   const pods = selected.filter(isPod)
@@ -126,7 +134,11 @@ function select(snapshot: CopiedSnapshot, namespaces: ReadonlySet<string>, notes
   return { snapshot, notes, nodes, pods, workloads, others }
 }
 
-function guessNodes(snapshot: CopiedSnapshot, workloads: readonly SourceWorkload[], notes: Notes): CopiedNodes {
+function guessNodes(
+  snapshot: CopiedSnapshot,
+  workloads: readonly SourceWorkload[],
+  notes: Notes,
+): CopiedNodes {
   const named = nodesOfPods(snapshot.list<Pod>('Pod').filter((pod) => !isPodTerminal(pod)))
   const { listed } = copyNodes(named, notes)
   const guessed = listed.length > 0 ? 'sizes, zones and labels' : 'number, sizes, zones and labels'
@@ -148,7 +160,10 @@ function jobShapes(objects: readonly KubeObject[]): readonly PodShape[] {
 }
 
 /** The pods, and the templates of the workloads whose pods the source lacks. */
-function podUses(workloads: readonly SourceWorkload[], others: readonly KubeObject[]): PodReferrer[] {
+function podUses(
+  workloads: readonly SourceWorkload[],
+  others: readonly KubeObject[],
+): PodReferrer[] {
   const claimTemplatesOf = (root: KubeObject) => (root as StatefulSet).spec.volumeClaimTemplates
   const ofPods = workloads.flatMap(({ root, pods }) =>
     pods.map((pod) => {

@@ -7,7 +7,7 @@ import { isPodTerminal } from '../../api/workloads/pod-phase'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
-import { definitionKind, gatewayGroup, type CopiedSnapshot } from './snapshot'
+import { type CopiedSnapshot, definitionKind, gatewayGroup } from './snapshot'
 import { isKubeNamespace } from './sources'
 import { controllerIn, controllerKinds } from './workloads'
 

@@ -9,7 +9,7 @@ import { without } from '../manifests/fields'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import type { CopyStep } from './plan'
 import { allContainersOf } from './pod-spec'
-import { definitionKind, type CopiedSnapshot } from './snapshot'
+import { type CopiedSnapshot, definitionKind } from './snapshot'
 import { controllerKinds, isPod } from './workloads'
 
 export interface CopyContents {
@@ -97,7 +97,10 @@ export function orderSteps(contents: CopyContents, snapshot: CopiedSnapshot): re
 }
 
 /** One step for each kind, because a kind may depend on earlier ones. */
-function createSteps(objects: readonly KubeObject[], snapshot: CopiedSnapshot): readonly CopyStep[] {
+function createSteps(
+  objects: readonly KubeObject[],
+  snapshot: CopiedSnapshot,
+): readonly CopyStep[] {
   const byKind = new Map<string, KubeObject[]>()
   for (const object of inApplyOrder(objects)) {
     const sameKind = byKind.get(groupKindOf(object)) ?? []

@@ -32,7 +32,10 @@ export const templateOf = ({ spec }: PodController): PodTemplateSpec =>
   spec.template as PodTemplateSpec
 
 /** The object that controls another. Undefined if there is none, or the source lacks it. */
-export function controllerIn(snapshot: CopiedSnapshot, object: KubeObject): PodController | undefined {
+export function controllerIn(
+  snapshot: CopiedSnapshot,
+  object: KubeObject,
+): PodController | undefined {
   const owner = controllerOf(object)
   const kind = owner ? groupKindOf(owner) : ''
   if (!owner || !controllerKinds.includes(kind)) return undefined
@@ -99,7 +102,9 @@ function selectorOf({ kind, spec }: PodController): LabelSelector | undefined {
  * Returns the workloads whose selector also matches the pods or ReplicaSets of another. In the copy
  * those have no owner at first, so the wrong controller could adopt them.
  */
-export function overlappingWorkloads(workloads: readonly SourceWorkload[]): ReadonlySet<SourceWorkload> {
+export function overlappingWorkloads(
+  workloads: readonly SourceWorkload[],
+): ReadonlySet<SourceWorkload> {
   const byNamespace = new Map<string | undefined, SourceWorkload[]>()
   for (const workload of workloads) {
     const neighbors = byNamespace.get(workload.root.metadata.namespace) ?? []

@@ -24,8 +24,8 @@ import { isPlainObject } from '../../std/plain-object'
 import { isMisspelledObject } from './missing-objects'
 import { ssh } from './mounts'
 import {
-  type IndexedApp,
   createLine,
+  type IndexedApp,
   kubectl,
   listNames,
   type Obstacle,
@@ -170,7 +170,11 @@ function localObstacle(claim: Claim): readonly Obstacle[] {
   ]
 }
 
-function unboundObstacle(app: IndexedApp, claim: Claim, directories: string[]): readonly Obstacle[] {
+function unboundObstacle(
+  app: IndexedApp,
+  claim: Claim,
+  directories: string[],
+): readonly Obstacle[] {
   const { name } = claim.metadata
   const { provisioner = noProvisioner, volumeBindingMode } =
     app.find<StorageClass>('StorageClass', classNameOf(claim)) ?? {}
@@ -201,7 +205,10 @@ function unboundObstacle(app: IndexedApp, claim: Claim, directories: string[]): 
 }
 
 /** Returns the storage system of a volume that can't be mounted here. Undefined if it can. */
-function foreignSourceOf(app: IndexedApp, { spec }: Pick<PersistentVolume, 'spec'>): string | undefined {
+function foreignSourceOf(
+  app: IndexedApp,
+  { spec }: Pick<PersistentVolume, 'spec'>,
+): string | undefined {
   if (spec.hostPath || spec.local) return undefined
   if (spec.nfs) {
     const { server } = spec.nfs
@@ -215,7 +222,11 @@ function foreignSourceOf(app: IndexedApp, { spec }: Pick<PersistentVolume, 'spec
   )?.[0]
 }
 
-function foreignVolumeObstacle(app: IndexedApp, claim: Claim, directories: string[]): readonly Obstacle[] {
+function foreignVolumeObstacle(
+  app: IndexedApp,
+  claim: Claim,
+  directories: string[],
+): readonly Obstacle[] {
   const volume = app.find<PersistentVolume>('PersistentVolume', claim.spec.volumeName ?? '')
   const source = volume && foreignSourceOf(app, volume)
   if (!volume || !source) return []

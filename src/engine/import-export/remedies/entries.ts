@@ -5,8 +5,8 @@ import type { Ingress, IngressClass } from '../../api/generated/networking-v1'
 import { groupBy } from '../../std/group-by'
 import { isMisspelledObject } from './missing-objects'
 import {
-  type IndexedApp,
   createLine,
+  type IndexedApp,
   kubectl,
   listNames,
   type Obstacle,

@@ -1,7 +1,7 @@
 import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import { findObstacles } from './find-obstacles'
 import { needsFiles } from './inputs'
-import { IndexedApp, type AppState, type Obstacle } from './obstacle'
+import { type AppState, IndexedApp, type Obstacle } from './obstacle'
 
 /** The virtual time between two calls of `FixAll.next`. */
 export const pollMicros = 2_000_000

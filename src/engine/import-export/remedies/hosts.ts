@@ -11,7 +11,14 @@ import { standInHost } from '../../lab/traffic/hops'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf } from '../copy/pod-spec'
 import { isMisspelled } from './missing-objects'
-import { type IndexedApp, createLine, kubectl, listNames, type Obstacle, workloadOf } from './obstacle'
+import {
+  createLine,
+  type IndexedApp,
+  kubectl,
+  listNames,
+  type Obstacle,
+  workloadOf,
+} from './obstacle'
 import { groupOf, inactiveObjects, isPassive, placeholderLabel } from './placeholders'
 import { subchartMarkers, subchartOf } from './subcharts'
 
@@ -26,7 +33,11 @@ const samplePods = (app: IndexedApp): readonly Pod[] =>
     ([, pods]) => pods[0] as Pod,
   )
 
-function callsOf(app: IndexedApp, { metadata, spec }: Pod, container: Container): readonly ServiceCall[] {
+function callsOf(
+  app: IndexedApp,
+  { metadata, spec }: Pod,
+  container: Container,
+): readonly ServiceCall[] {
   const { namespace = '' } = metadata
   const configMap = (name: string) => app.find('ConfigMap', `${namespace}/${name}`)
   const secret = (name: string) => app.find('Secret', `${namespace}/${name}`)
@@ -121,7 +132,11 @@ function missingServices(app: IndexedApp, pod: Pod): readonly ServiceHost[] {
 }
 
 /** Returns the host that replaces an absent Service. Undefined if its absence is a mistake. */
-function replacementOf(app: IndexedApp, wanted: ServiceHost, pods: readonly Pod[]): string | undefined {
+function replacementOf(
+  app: IndexedApp,
+  wanted: ServiceHost,
+  pods: readonly Pod[],
+): string | undefined {
   const { name, namespace } = wanted
   const neighbors = pods.filter(({ metadata }) => metadata.namespace === namespace)
   if (neighbors.some((pod) => workloadOf(pod).name === name)) return undefined

@@ -10,8 +10,8 @@ import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf } from '../copy/pod-spec'
 import {
-  type IndexedApp,
   hasCrashed,
+  type IndexedApp,
   kubectl,
   listWorkloads,
   type Obstacle,

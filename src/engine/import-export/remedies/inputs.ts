@@ -3,7 +3,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { joinPath } from '../../std/go-path'
 import { baseName, samplesOf } from '../app/paths'
 import { valueFor } from './missing-objects'
-import { type IndexedApp, applyRemedy, helmCommands, listNames, type Obstacle } from './obstacle'
+import { applyRemedy, helmCommands, type IndexedApp, listNames, type Obstacle } from './obstacle'
 import { missingSubcharts } from './subcharts'
 
 const missingFile = /loading KV pairs: .* lstat \/(?:root|home\/[^/]+)\/(.+): no such file/

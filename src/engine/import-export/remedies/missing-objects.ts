@@ -10,8 +10,8 @@ import { groupBy } from '../../std/group-by'
 import { configReferences } from '../copy/config-references'
 import { allContainersOf } from '../copy/pod-spec'
 import {
-  type IndexedApp,
   createLine,
+  type IndexedApp,
   kubectl,
   listNames,
   listWorkloads,

@@ -15,8 +15,8 @@ import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf, simulatedVolumes } from '../copy/pod-spec'
 import {
-  type IndexedApp,
   hasCrashed,
+  type IndexedApp,
   kubectl,
   listWorkloads,
   type Obstacle,

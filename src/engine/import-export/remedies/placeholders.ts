@@ -3,7 +3,7 @@ import type { CustomResourceDefinition } from '../../api/generated/apiextensions
 import { pluralOf } from '../../api/machinery/plural'
 import type { KubeObject } from '../../api/object'
 import { groupBy } from '../../std/group-by'
-import { type IndexedApp, createLine, kubectl, listNames, type Obstacle } from './obstacle'
+import { createLine, type IndexedApp, kubectl, listNames, type Obstacle } from './obstacle'
 
 /** Marks a CRD, a Service or a subchart's ConfigMap that a remedy has created. */
 export const placeholderLabel = 'kubarium.io/placeholder'
@@ -51,7 +51,9 @@ export const inactiveObjects = (app: IndexedApp): readonly KubeObject[] =>
     .flatMap(({ spec }) => app.all(spec.names.kind).filter((one) => groupOf(one) === spec.group))
 
 /** Returns one obstacle for each kind, which lasts as long as its objects do. */
-export function inactiveObstacles(app: IndexedApp): readonly (Obstacle & { readonly kind: string })[] {
+export function inactiveObstacles(
+  app: IndexedApp,
+): readonly (Obstacle & { readonly kind: string })[] {
   const byKind = groupBy(inactiveObjects(app), (one) => `${one.kind}.${groupOf(one)}`)
   return [...byKind].map(([id, objects]) => {
     const [first] = objects as [KubeObject]

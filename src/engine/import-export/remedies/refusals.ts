@@ -4,7 +4,14 @@ import { API_GROUPS } from '../../api/machinery/discovery'
 import { formatCount } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
 import { isMisspelled, isMisspelledObject } from './missing-objects'
-import { type IndexedApp, applyRemedy, helmCommands, kubectl, listNames, type Obstacle } from './obstacle'
+import {
+  applyRemedy,
+  helmCommands,
+  type IndexedApp,
+  kubectl,
+  listNames,
+  type Obstacle,
+} from './obstacle'
 import { definitionLines, type RefusedKind } from './placeholders'
 
 const missingNamespace = /namespaces "([a-z0-9-]+)" not found/g

@@ -4,7 +4,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { fieldOf } from '../../std/plain-object'
 import { parseYaml } from '../../std/yaml-text'
 import { parentOf } from '../app/paths'
-import { type IndexedApp, applyRemedy, listNames, type Obstacle } from './obstacle'
+import { applyRemedy, type IndexedApp, listNames, type Obstacle } from './obstacle'
 import { isPlaceholder, placeholderLabel } from './placeholders'
 
 export const missingSubcharts = /missing in charts\/ directory: ([\w., -]+)/
@@ -26,7 +26,9 @@ export const emptySubchartObstacles = (app: IndexedApp): readonly Obstacle[] =>
     detail: 'Run helm dependency build in your repository to include it.',
   }))
 
-export function subchartObstacles({ state: { lastApply, files } }: IndexedApp): readonly Obstacle[] {
+export function subchartObstacles({
+  state: { lastApply, files },
+}: IndexedApp): readonly Obstacle[] {
   const names = [...new Set(missingSubcharts.exec(lastApply?.errors ?? '')?.[1]?.split(', '))]
   if (!lastApply || !files || names.length === 0) return []
   const args = lastApply.line.split(/[\s;']+/).map((arg) => arg.replace(/^[.~]\//, ''))

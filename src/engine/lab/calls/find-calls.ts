@@ -1,6 +1,6 @@
 // Finds a stand-in's calls, for the engine and for the App view.
 import { callsAnnotation, parseCalls } from './annotation'
-import type { ServiceCall, Caller, Services } from './call'
+import type { Caller, ServiceCall, Services } from './call'
 import { demoOf } from './demos'
 import { guessCalls } from './guess-calls'
 import { isDatabase } from './keys'

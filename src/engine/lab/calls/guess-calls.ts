@@ -1,6 +1,6 @@
 // Decides which addresses in a container's configuration are calls, and which of those are required.
 import { groupBy } from '../../std/group-by'
-import type { ServiceCall, Caller } from './call'
+import type { Caller, ServiceCall } from './call'
 import { isTelemetry, meaningOf, wordsOf } from './keys'
 import { locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
@@ -51,7 +51,11 @@ function isOwn({ caller, index }: Scope, { host }: AddressMention): boolean {
  * Weighs the calls from an object that the container takes whole. A front end calls the services that
  * a shared object lists. A backend or a queue's worker calls few of them.
  */
-function fromWholeObject(scope: Scope, calls: readonly ServiceCall[], isShared: boolean): readonly ServiceCall[] {
+function fromWholeObject(
+  scope: Scope,
+  calls: readonly ServiceCall[],
+  isShared: boolean,
+): readonly ServiceCall[] {
   const { caller, index } = scope
   const all = index.inNamespace(caller.namespace)
   const own = all.filter((service) => selects(service, caller))
@@ -99,7 +103,10 @@ function guessCall(scope: Scope, mention: AddressMention): ServiceCall | undefin
  * Whether a variable has an address that only a Service can provide: a name without a dot. Without a
  * port, such a word may be a program or a path, as in `WSGI_SERVER=gunicorn`.
  */
-function mustBeService({ metadata, spec }: Caller, { setting, host, port }: AddressMention): boolean {
+function mustBeService(
+  { metadata, spec }: Caller,
+  { setting, host, port }: AddressMention,
+): boolean {
   const { dnsPolicy = 'ClusterFirst', hostNetwork } = spec
   const usesClusterDns =
     dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)

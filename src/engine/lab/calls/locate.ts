@@ -2,7 +2,7 @@
 import type { Service, ServicePort } from '../../api/generated/core-v1'
 import { serviceSelects } from '../../api/networking/service-selector'
 import type { CallEntry } from './annotation'
-import type { ServiceCall, Caller, CallTarget } from './call'
+import type { Caller, CallTarget, ServiceCall } from './call'
 import { isTelemetry, wordsOf } from './keys'
 import { namespaceOf, type ServiceIndex, type ServiceName } from './service-index'
 
@@ -33,7 +33,10 @@ export const namesOf = ({ container, metadata }: Caller): string =>
 export const selects = (service: Service, { namespace, metadata }: Caller): boolean =>
   serviceSelects(service, { namespace, labels: metadata.labels })
 
-export function locate(scope: Scope, destination: CallDestination): Pick<ServiceCall, 'target' | 'port'> {
+export function locate(
+  scope: Scope,
+  destination: CallDestination,
+): Pick<ServiceCall, 'target' | 'port'> {
   const { host, port, mustExist, likelyPort } = destination
   const resolve = (name: string) => scope.index.resolve(name, scope.caller.namespace)
   const named = resolve(host)

@@ -61,7 +61,7 @@ export interface ProductFacts {
   readonly popular?: string
   /** The words that precede `-exporter` in the names of its metrics exporters. */
   readonly exporters?: string
-  /** The words in a Service's name that speak against a front door, besides the names of tools. */
+  /** The words in a Service's name that speak against a main entrance, besides the names of tools. */
   readonly backOffice?: string
   /** Whether it runs beside an app, for monitoring, administration or tests. */
   readonly isTool?: true

@@ -1,6 +1,6 @@
 // The reasons why a container's calls to other programs fail.
 
-import { row, type CauseTable } from './cause-row'
+import { type CauseTable, row } from './cause-row'
 
 /** Turns a sentence into a clause. One that begins with a kind or a name keeps its capital. */
 const because = (reason: string): string =>

@@ -1,7 +1,7 @@
 // The causes that begin in one container of a pod.
 
 import { formatCount } from '../explanations/words'
-import { row, type CauseTable } from './cause-row'
+import { type CauseTable, row } from './cause-row'
 import { curlyWord, type Logged, logText, quote, type Words } from './wording'
 
 type In = { readonly container: string }

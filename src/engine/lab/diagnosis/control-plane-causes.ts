@@ -1,8 +1,8 @@
 // The causes of the control plane's entry, and of DNS.
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
-import { row, type CauseTable, waitingFor } from './cause-row'
-import { faultOnMachinesText, type FaultOrigin, originTexts } from './process-faults'
+import { type CauseTable, row, waitingFor } from './cause-row'
+import { type FaultOrigin, faultOnMachinesText, originTexts } from './process-faults'
 import { type Names, names, quote, type Words } from './wording'
 
 const be = (all: Names) => pluralize(all.length, 'is')
@@ -10,7 +10,8 @@ const be = (all: Names) => pluralize(all.length, 'is')
 /** `origin` is the process with which the trouble begins. Undefined if none is known to be broken. */
 type Begun = { readonly origin?: FaultOrigin | undefined }
 
-const originText = (origin: FaultOrigin | undefined) => (origin ? originTexts(origin).join(' ') : '')
+const originText = (origin: FaultOrigin | undefined) =>
+  origin ? originTexts(origin).join(' ') : ''
 
 /** For a process without which the API can't work. `what` continues “Without”. */
 function essentialWords(short: string, origin: FaultOrigin, what: string): Words {

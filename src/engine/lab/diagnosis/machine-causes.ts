@@ -1,7 +1,7 @@
 // The causes of a machine's entry.
 
 import { formatCount } from '../explanations/words'
-import { row, type CauseTable, waitingFor } from './cause-row'
+import { type CauseTable, row, waitingFor } from './cause-row'
 import { type ProcessDown, processDownText, processDownWords } from './process-faults'
 import { type Names, names, type On, quote } from './wording'
 

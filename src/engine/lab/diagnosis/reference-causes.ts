@@ -3,7 +3,7 @@
 import { parseIpv4 } from '../../std/ipv4'
 import { formatCount, formatList } from '../explanations/words'
 import { type LostForward, lostForwardText } from '../traffic/port-forward'
-import { row, type CauseTable, waitingForMachines } from './cause-row'
+import { type CauseTable, row, waitingForMachines } from './cause-row'
 import { type Names, names, namesMax, type On, quote } from './wording'
 
 type Remedy = { readonly command: string | undefined }

@@ -1,7 +1,7 @@
 // The causes of a pod that has no node.
 
 import { formatCount, formatList } from '../explanations/words'
-import { row, type CauseTable } from './cause-row'
+import { type CauseTable, row } from './cause-row'
 import { type Names, names, type Words } from './wording'
 
 /** What keeps a pod off a node, as the predicates for one node and for several. */

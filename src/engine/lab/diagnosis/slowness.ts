@@ -2,7 +2,7 @@
 
 import { type Micros, millis, seconds } from '../../sim/time'
 import { formatList, pluralize } from '../explanations/words'
-import { row, type CauseTable } from './cause-row'
+import { type CauseTable, row } from './cause-row'
 import { type Names, names } from './wording'
 
 export interface Slowness {

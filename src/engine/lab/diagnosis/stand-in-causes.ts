@@ -1,6 +1,6 @@
 // Mistakes that the real program would fail on, although its stand-in works.
 
-import { row, type CauseTable } from './cause-row'
+import { type CauseTable, row } from './cause-row'
 import type { Names } from './wording'
 
 const routesMax = 8

@@ -1,6 +1,6 @@
 // The reasons why a claim has no volume, or a pod can't use it.
 
-import { row, type CauseTable, waitingFor } from './cause-row'
+import { type CauseTable, row, waitingFor } from './cause-row'
 import type { Names } from './wording'
 
 export const storageCauses = {

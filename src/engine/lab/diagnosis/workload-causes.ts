@@ -1,7 +1,7 @@
 // The causes that concern a workload's pods as a whole.
 
 import { formatCount, pluralize } from '../explanations/words'
-import { row, type CauseTable } from './cause-row'
+import { type CauseTable, row } from './cause-row'
 import { type Logged, logText, type Names, names, type On, quote } from './wording'
 
 /** What becomes of the pods on a machine that is down. */

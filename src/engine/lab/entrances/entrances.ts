@@ -18,7 +18,7 @@ import {
   proxiedPathsOf,
   TOOL_SCORE,
   webPortOf,
-} from './front-door'
+} from './main-entrance'
 
 /** An Ingress, Gateway or Service that visitors send requests to. */
 export interface Entrance {
@@ -56,7 +56,7 @@ interface EntranceTables extends AppTables {
 
 /**
  * Returns an entrance for each of the app's Services, Ingresses and Gateways. If `isRanked`, the most likely
- * front door comes first. `nodeHost` is the host for node ports, and undefined if there is no node.
+ * main entrance comes first. `nodeHost` is the host for node ports, and undefined if there is no node.
  */
 export function findEntrances(
   tables: EntranceTables,
@@ -158,7 +158,7 @@ function isForPeers(service: Service, { services, pods }: AppTables): boolean {
     .some((other) => own.some(({ metadata }) => serviceSelects(other, metadata)))
 }
 
-/** Sorts entrances by how likely they are the front door. The app's author exposed it, and named it so. */
+/** Sorts entrances by how likely they are the main entrance. The app's author exposed it, and named it so. */
 function rankEntrances(
   entrances: readonly Entrance[],
   tables: EntranceTables,

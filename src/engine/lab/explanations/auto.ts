@@ -5,8 +5,8 @@ import type { Wait } from '../diagnosis/diagnosis'
 import type { Place } from './story'
 
 /** One decision, or several like ones, for which Auto holds the clock. */
-export interface Beat {
-  /** The beat's first step in the cause record. */
+export interface AutoPause {
+  /** The auto-pause's first step in the cause record. */
   readonly step: StepId
   /** The component that decided, such as `kube-scheduler`. For any other actor, its own name. */
   readonly component: string
@@ -14,20 +14,20 @@ export interface Beat {
   readonly actor: string
   /** The rest of the label: `wanted 3 pods and saw 2: created 1 pod`. */
   readonly text: string
-  /** What lights up. Several kubelets can share a beat. */
+  /** What lights up. Several kubelets can share an auto-pause. */
   readonly actors: readonly Place[]
   /** What the decision changed. */
   readonly targets: readonly Place[]
   /** The ways of the tokens, each a list of stops. A write passes through an API server. */
   readonly routes: readonly (readonly Place[])[]
-  /** The pods, as `namespace/name`, that the scheduler has bound meanwhile, and whose beat comes later. */
+  /** The pods, as `namespace/name`, that the scheduler has bound meanwhile, and whose auto-pause comes later. */
   readonly unplaced?: readonly string[]
   /** The field of a manifest from which the decision follows. Undefined if there is none. */
-  readonly source?: BeatSource | undefined
+  readonly source?: AutoPauseSource | undefined
 }
 
 /** A field of `object`, or of the workload that owns it. `kind` stands for the whole object. */
-export type BeatSource = { readonly object: StepObject } & (
+export type AutoPauseSource = { readonly object: StepObject } & (
   | { readonly field: 'kind' | 'replicas' | 'template' | 'selector' }
   | { readonly field: 'image'; readonly image: string }
 )
@@ -36,9 +36,9 @@ export type BeatSource = { readonly object: StepObject } & (
 export type SkippedWaitType = Wait['type'] | 'goal'
 
 export interface AutoState {
-  /** Undefined unless the clock is held for a beat, or was paused during one. */
-  readonly beat?: Beat | undefined
-  /** True if the clock is held for a beat or for the narrator's line, or was paused then. */
+  /** Undefined unless the clock is held for an auto-pause, or was paused during one. */
+  readonly autoPause?: AutoPause | undefined
+  /** True if the clock is held for an auto-pause or for the narrator's line, or was paused then. */
   readonly isHeld?: true
   /** The next wait that is worth skipping. Undefined if there is none. */
   readonly wait?:
@@ -57,9 +57,9 @@ export interface AutoState {
 }
 
 export interface AutoOptions {
-  readonly holdsBeats: boolean
-  /** If true, beats only gather. They are held once it is false again. */
-  readonly defersBeats?: boolean
+  readonly holdsAutoPauses: boolean
+  /** If true, auto-pauses only gather. They are held once it is false again. */
+  readonly defersAutoPauses?: boolean
   /** With `onRequest`, waits are only offered. With `never`, only `skipToGoal` skips them. */
   readonly skipsWaits: 'always' | 'onRequest' | 'never'
   /** If true, a wait of a minute or more is only offered. */

@@ -13,7 +13,7 @@ export interface NarratorLine {
   readonly more: readonly string[]
 }
 
-/** What the narrator's first place shows: a headline, and at most one more sentence. */
+/** What the narrator's result line shows: a headline, and at most one more sentence. */
 export type ResultLine = Omit<NarratorLine, 'more'>
 
 /** What the headline of a result says. */
@@ -55,7 +55,7 @@ export interface SpentWait extends NamedWait {
   readonly expiryCount: number
 }
 
-/** The narrator's second place: what is wrong now. `more` has the other causes. */
+/** The narrator's problem line: what is wrong now. `more` has the other causes. */
 export interface ProblemLine extends NarratorLine {
   /** `bad` if it is stuck because of the latest action. */
   readonly tone: 'warn' | 'bad'

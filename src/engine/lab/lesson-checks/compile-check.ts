@@ -11,7 +11,7 @@ import { type CelType, DYN, formatType } from '../../api/cel/types'
 import { ErrorValue, fail, typeNameOf } from '../../api/cel/values'
 import type { CheckStatus } from '../lessons/lesson-step'
 import { type CheckSources, convenienceFunctions, sourceFunctions } from './functions'
-import { type CheckResult, CheckHistory, historyFunctions } from './history'
+import { CheckHistory, type CheckResult, historyFunctions } from './history'
 import { queries } from './queries'
 import { validateField, validateNames } from './validate-names'
 

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import type { RunInput, RecordedRun } from './run'
+import type { RecordedRun, RunInput } from './run'
 import { commandsIn, filesIn, secretsIn } from './run-contents'
 
 const sample = (name: string): RecordedRun =>

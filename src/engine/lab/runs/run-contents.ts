@@ -3,7 +3,7 @@
 import { textOf } from '../../std/bytes'
 import { formatCommandLine } from '../../std/command-line'
 import type { ProgramBody } from '../lab'
-import type { RunInput, RecordedRun } from './run'
+import type { RecordedRun, RunInput } from './run'
 import { blankUnreadTexts } from './unread-texts'
 
 const sortedSet = (names: readonly string[]): readonly string[] => [...new Set(names)].sort()

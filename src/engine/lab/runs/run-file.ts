@@ -12,7 +12,7 @@ import { parseSpec } from '../spec/parse-spec'
 import type { Build } from './build'
 import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'
-import type { RunInput, RecordedRun } from './run'
+import type { RecordedRun, RunInput } from './run'
 import { blankUnreadTexts } from './unread-texts'
 
 /** A run as it is stored in a file or a link, with the build that recorded it. */

@@ -5,7 +5,7 @@ import type { Micros } from '../../sim/time'
 import type { LabCommand } from '../commands/commands'
 import type { StepChecks } from '../lessons/lesson-step'
 import type { ClusterSpec } from '../spec/spec'
-import type { RunOutcome, Pending } from './outcome'
+import type { Pending, RunOutcome } from './outcome'
 
 /**
  * An external input to a cluster: an API request, a lab command or terminal input. Read-only

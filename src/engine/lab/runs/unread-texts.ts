@@ -1,7 +1,7 @@
 // The page copies every open tab into a run before a command. This module takes the texts that
 // nothing has read out again, so that they don't leave the browser.
 import { bytesOf } from '../../std/bytes'
-import type { RunInput, RecordedRun } from './run'
+import type { RecordedRun, RunInput } from './run'
 
 /**
  * Replaces the run's unread texts with spaces, except for `sharedTexts`. Every input stays, and

@@ -5,7 +5,7 @@ import { explain } from '../../client/decisions'
 import type { EventRecorder } from '../../client/event-recorder'
 import { type EventCause, mergeCauses } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
-import { checkResize, footprintOf, type OtherPod, type AdmitRejection } from './admission'
+import { type AdmitRejection, checkResize, footprintOf, type OtherPod } from './admission'
 import { reportedContainer } from './lost-container'
 import { containerNamed, containersOf, initContainersOf } from './pod-view'
 

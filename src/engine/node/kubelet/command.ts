@@ -122,7 +122,11 @@ const openIn =
   (path) =>
     files.get(path)
 
-function loadOptions(env: ProcessEnv, open: PkiFileReader, flags: KubeletFlags): FileOptions | string {
+function loadOptions(
+  env: ProcessEnv,
+  open: PkiFileReader,
+  flags: KubeletFlags,
+): FileOptions | string {
   const given = loadConfiguration(env, open, flags)
   if (typeof given === 'string') return given
   const cpuCount = quantityValue(mustQuantity(env.host.size?.cpu ?? 1))

@@ -5,8 +5,8 @@ import {
   ephemeralContainersOf,
   initContainersOf,
   isSidecar,
-  latestContainer,
   type KubeletPod,
+  latestContainer,
   restartPolicyOf,
   restartsAfter,
   restartsAfterKill,
@@ -128,7 +128,12 @@ function planInit(view: KubeletPod, sandbox: SandboxStatus, plan: Plan): boolean
   return true
 }
 
-function planMain(view: KubeletPod, sandbox: SandboxStatus, container: Container, plan: Plan): void {
+function planMain(
+  view: KubeletPod,
+  sandbox: SandboxStatus,
+  container: Container,
+  plan: Plan,
+): void {
   const status = latestContainer(view.runtime, container.name)
   if (status?.sandboxId === sandbox.id && status.state === 'running') {
     planKill(view, container, status, plan)
@@ -142,7 +147,12 @@ function planMain(view: KubeletPod, sandbox: SandboxStatus, container: Container
  * Plans to kill a running container that has changed or failed a probe. The same sync starts it
  * again, so its exit code doesn't matter. A changed container restarts under any restart policy.
  */
-function planKill(view: KubeletPod, container: Container, status: ContainerStatus, plan: Plan): void {
+function planKill(
+  view: KubeletPod,
+  container: Container,
+  status: ContainerStatus,
+  plan: Plan,
+): void {
   const kill = (cause: ContainerKill['cause'], reason: string, restarts: boolean) => {
     plan.kill.push({ container, status, cause, message: `Container ${container.name} ${reason}` })
     if (restarts) plan.start.push(container)

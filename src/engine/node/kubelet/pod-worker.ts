@@ -23,8 +23,8 @@ import { recordPodAction, waitingAction } from './pod-steps'
 import {
   containersOf,
   initContainersOf,
-  latestContainer,
   type KubeletPod,
+  latestContainer,
   sandboxOf,
   type WaitingReason,
 } from './pod-view'

@@ -6,7 +6,7 @@ import type {
   PodStatus,
 } from '../../api/generated/core-v1'
 import { findRestartRule, restartAllContainers } from '../../api/workloads/container-restart'
-import { containersOf, initContainersOf, latestContainer, type KubeletPod } from './pod-view'
+import { containersOf, initContainersOf, type KubeletPod, latestContainer } from './pod-view'
 
 /**
  * The waiting and termination reason of a container that was removed by a `RestartAllContainers`

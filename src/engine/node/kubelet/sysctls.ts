@@ -16,7 +16,10 @@ export function validateSysctlPatterns(patterns: readonly string[]): string | un
 }
 
 /** Undefined if each of the pod's sysctls is safe or matches one of the patterns. */
-export function admitSysctls({ spec }: Pod, patterns: readonly string[]): AdmitRejection | undefined {
+export function admitSysctls(
+  { spec }: Pod,
+  patterns: readonly string[],
+): AdmitRejection | undefined {
   for (const sysctl of spec.securityContext?.sysctls ?? []) {
     const name = normalize(sysctl.name)
     const matches = (pattern: string) =>

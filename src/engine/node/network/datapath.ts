@@ -25,14 +25,14 @@ import { GatewayClient, gatewayProbe, isTunnelRequest, type TunnelRequest } from
 import { hostPortKey, isServiceIp, type KernelNetwork, kernelNetwork } from './kernel'
 import { machineIpOf } from './machine-ipv6'
 import { MachineResolver } from './machine-resolver'
-import { MirrorDatapath } from './mirror-datapath'
 import type { Packet, PacketReply } from './packet'
 import { NetworkPolicyEnforcer } from './policy-enforcer'
 import { loopback, loopback6, metricsPort } from './proxy-settings'
 import { internetIp, internetIp6 } from './public-addresses'
+import { ReadOnlyDatapath } from './read-only-datapath'
 import { dropPacket, failed, failureMessages, refused } from './replies'
 import type { HttpSource, OutgoingRequest } from './request'
-import { isLoopbackHost, type HopTrace } from './request-trace'
+import { type HopTrace, isLoopbackHost } from './request-trace'
 import { serviceHealthResponse } from './service-health'
 import { resolveClusterName } from './service-names'
 import { ServiceNat } from './service-nat'
@@ -69,7 +69,7 @@ export class Datapath implements MachineProcess, MachineHttp {
   readonly #gatewayClient: GatewayClient
   readonly #balancer: BalancerDatapath
   readonly names: MachineResolver
-  readonly mirror: MirrorDatapath
+  readonly readOnly: ReadOnlyDatapath
 
   constructor(env: ProcessEnv, options: DatapathOptions) {
     this.#env = env
@@ -89,7 +89,7 @@ export class Datapath implements MachineProcess, MachineHttp {
       ownAddressFor: (ip) => this.#ownAddressFor(ip),
     })
     this.names = new MachineResolver(this.#kernel)
-    this.mirror = new MirrorDatapath(env, {
+    this.readOnly = new ReadOnlyDatapath(env, {
       port: datapathPort,
       kernel: this.#kernel,
       policyEnforcer: this.#policyEnforcer,
@@ -99,7 +99,7 @@ export class Datapath implements MachineProcess, MachineHttp {
 
   start(): void {
     this.#env.host.provide(datapathServiceName, this)
-    this.mirror.start()
+    this.readOnly.start()
     this.#env.network.listen(datapathPort, {
       onCall: (message, reply, peer) => {
         if (message === gatewayProbe) {

@@ -117,7 +117,10 @@ function groupByHint(
 /**
  * Groups backends by node. A node gets its terminating backends only if it has no ready backends.
  */
-function groupByNode(ready: readonly ServiceBackend[], terminating: readonly ServiceBackend[]): Groups {
+function groupByNode(
+  ready: readonly ServiceBackend[],
+  terminating: readonly ServiceBackend[],
+): Groups {
   const groups = new Map<string, ServiceBackend[]>()
   for (const backend of ready) addToGroup(groups, backend.endpoint.nodeName ?? '', backend)
   const fallbacks = new Map<string, ServiceBackend[]>()

@@ -65,7 +65,7 @@ export class LoadBalancer implements MachineProcess {
    */
   readonly #clientNameCache = new WeakMap<Peer, string>()
   readonly #requests: Forwarder<Backend>
-  /** Forwards the read-only requests that run on the mirror, where they can't affect the run. */
+  /** Forwards the read-only requests that run on the read-only loop, where they can't affect the run. */
   readonly #readOnlyRequests: Forwarder<Backend>
 
   constructor(env: ProcessEnv, options: LoadBalancerOptions) {
@@ -83,7 +83,7 @@ export class LoadBalancer implements MachineProcess {
       choose: (peer, excluded) => this.#choose(peer, excluded),
       onRefused: (peer, backend) => this.#reassign(peer, backend),
     })
-    this.#readOnlyRequests = new Forwarder(env.mirror, listen, {
+    this.#readOnlyRequests = new Forwarder(env.readOnly, listen, {
       choose: (peer, excluded) => this.#best(peer, excluded),
       onRefused: () => {},
     })
@@ -92,7 +92,7 @@ export class LoadBalancer implements MachineProcess {
   start(): void {
     const { listen = apiServerPort } = this.#options
     this.#env.network.listen(listen, this.#requests)
-    this.#env.mirror.network.listen(listen, this.#readOnlyRequests)
+    this.#env.readOnly.network.listen(listen, this.#readOnlyRequests)
     this.#env.network.listen(datapathPort, {
       onCall: (packet, reply, peer) => this.#forwardPacket(packet as Packet, peer, reply),
     })

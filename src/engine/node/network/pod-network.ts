@@ -7,7 +7,7 @@ import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
 import { type Datapath, datapathServiceName } from './datapath'
 import { type HostPortRule, hostPortKey, type KernelNetwork, kernelNetwork } from './kernel'
 import { machineIpOf } from './machine-ipv6'
-import { isLoopbackHost, type HopTrace } from './request-trace'
+import { type HopTrace, isLoopbackHost } from './request-trace'
 import type { RequestTarget } from './target'
 
 /** A pod's addresses: one for each IP family in which the node has a pod CIDR. */

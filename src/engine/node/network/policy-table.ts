@@ -1,11 +1,11 @@
 import type { Namespace, Pod } from '../../api/generated/core-v1'
 import type { Labels } from '../../api/machinery/selectors'
 import {
+  type CompiledPolicy,
   type ConnectionEnd,
   type Direction,
   evaluatePolicies,
   type PodIdentity,
-  type CompiledPolicy,
   type PolicyVerdict,
 } from '../../api/networking/network-policies'
 

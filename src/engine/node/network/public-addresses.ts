@@ -1,7 +1,7 @@
 import { canonicalAddress, parseAddress } from '../../api/networking/address-range'
 import { parseIpv4 } from '../../std/ipv4'
 import type { LocalPorts } from '../../userland/net/local-ports'
-import type { NetworkPayload, IpProtocol } from '../../userland/net/network'
+import type { IpProtocol, NetworkPayload } from '../../userland/net/network'
 
 /** The source address of a client on the internet. */
 export const internetIp = '198.51.100.7'

@@ -7,7 +7,7 @@ import { transportOf } from '../../userland/net/network'
 import { Conntrack } from './conntrack'
 import type { ServiceBackend } from './endpoints'
 import { ipvsRules, type KernelNetwork } from './kernel'
-import { type Packet, protocolNameOf, type PacketReply } from './packet'
+import { type Packet, type PacketReply, protocolNameOf } from './packet'
 import { opensNodePorts } from './proxy-settings'
 import { dropPacket, failed, failureMessages, refused } from './replies'
 import { type Destination, ruleKey } from './rules'
@@ -230,7 +230,10 @@ export class ServiceNat {
     return [backend, sticky !== undefined]
   }
 
-  #openIpvsConnection({ source, ip, port, payload }: Packet, backend: ServiceBackend): IpvsConnection {
+  #openIpvsConnection(
+    { source, ip, port, payload }: Packet,
+    backend: ServiceBackend,
+  ): IpvsConnection {
     const connection = {
       protocol: transportOf(payload),
       virtual: withPort(ip, port),

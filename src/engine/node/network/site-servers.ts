@@ -13,7 +13,11 @@ import { answerSiteDns, type NameLookup } from './site-dns'
 const roundTripTime: Micros = micros(500)
 const accepted: HttpResponse = { status: 200, body: '' }
 
-export function queryNameServer(env: ProcessEnv, packet: Packet, find: NameLookup): Future<PacketReply> {
+export function queryNameServer(
+  env: ProcessEnv,
+  packet: Packet,
+  find: NameLookup,
+): Future<PacketReply> {
   const { protocolMessage } = packet.payload
   const body =
     packet.port === 53 && protocolMessage ? answerSiteDns(protocolMessage.text, find) : undefined

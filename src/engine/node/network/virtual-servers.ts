@@ -74,7 +74,11 @@ export class VirtualServers {
   #port = 0
 
   /** Chooses a real server with the named IPVS scheduler. `backends` must not be empty. */
-  choose(scheduler: string, backends: readonly ServiceBackend[], request: SchedulingRequest): ServiceBackend {
+  choose(
+    scheduler: string,
+    backends: readonly ServiceBackend[],
+    request: SchedulingRequest,
+  ): ServiceBackend {
     const { key, client, address } = request
     const first = backends[0] as ServiceBackend
     const at = (index: number) => backends[index % backends.length] as ServiceBackend
@@ -178,7 +182,9 @@ export interface ConnectionCounts {
 /**
  * Counts the active and inactive connections of each real server. UDP entries count as inactive.
  */
-export function loadsOf(connections: readonly IpvsConnection[]): ReadonlyMap<string, ConnectionCounts> {
+export function loadsOf(
+  connections: readonly IpvsConnection[],
+): ReadonlyMap<string, ConnectionCounts> {
   const loads = new Map<string, ConnectionCounts>()
   for (const { server, protocol, closedAt } of connections) {
     const { active, inactive } = loads.get(server) ?? { active: 0, inactive: 0 }
@@ -211,7 +217,10 @@ const overhead = (loads: ReadonlyMap<string, ConnectionCounts>) => (backend: Ser
   return active * 256 + inactive
 }
 
-function minBy(backends: readonly ServiceBackend[], weigh: (backend: ServiceBackend) => number): ServiceBackend {
+function minBy(
+  backends: readonly ServiceBackend[],
+  weigh: (backend: ServiceBackend) => number,
+): ServiceBackend {
   let [best, lowest] = [backends[0] as ServiceBackend, Number.POSITIVE_INFINITY]
   for (const backend of backends) {
     const weight = weigh(backend)

@@ -40,7 +40,12 @@ export function recordExit(
  * Returns `trigger` if something ended the container after its start, such as the kubelet or the
  * user. Otherwise the program ended by itself, which follows from its start.
  */
-function exitCause({ causes }: ProcessEnv, pod: StepObject, key: StepKey, trigger: EventCause): EventCause {
+function exitCause(
+  { causes }: ProcessEnv,
+  pod: StepObject,
+  key: StepKey,
+  trigger: EventCause,
+): EventCause {
   const start = causes.find(key)
   const step = causes.step(trigger.steps[0] ?? 0)
   if (!step || step.id <= (start.steps[0] ?? 0)) return start

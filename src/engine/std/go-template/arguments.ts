@@ -1,7 +1,7 @@
 // Checks an argument against its parameter's type: `evalArg` and `validateType` in `text/template`.
 
 import { fail, type TemplateOperand } from './syntax'
-import { goType, Int, integerOf, kindOf, namedTypeOf, type GoValue } from './values'
+import { type GoValue, goType, Int, integerOf, kindOf, namedTypeOf } from './values'
 
 const constantNames: { readonly [type: string]: string } = {
   string: 'string',

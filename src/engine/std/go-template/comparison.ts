@@ -1,7 +1,7 @@
 // The comparisons behind `eq`, `lt` and related functions in Go's `text/template`.
 import { sprintf } from './printf'
 import { fail } from './syntax'
-import { goType, integerOf, isNil, kindOf, type GoValue } from './values'
+import { type GoValue, goType, integerOf, isNil, kindOf } from './values'
 
 const invalid = 'invalid type for comparison'
 

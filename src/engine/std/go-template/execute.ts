@@ -2,22 +2,23 @@
 import { bytesOf } from '../bytes'
 import { goQuote } from '../go-text'
 import { convertArgument } from './arguments'
-import { checkLength, TemplateLimitError, nested, spend, spendOnText } from './limits'
+import { checkLength, nested, spend, spendOnText, TemplateLimitError } from './limits'
 import type { Functions, TemplateFunction } from './signature'
 import {
-  type TemplateCommand,
   fail,
   type Nodes,
-  type TemplatePipe,
   type Positioned,
   type Template,
+  type TemplateCommand,
   TemplateError,
   type TemplateNode,
   type TemplateOperand,
+  type TemplatePipe,
 } from './syntax'
 import {
   type Dict,
   formatTemplateValue,
+  type GoValue,
   goType,
   Int,
   integerOf,
@@ -28,7 +29,6 @@ import {
   kindOf,
   namedTypeOf,
   sortedKeys,
-  type GoValue,
 } from './values'
 
 interface TemplateOptions {

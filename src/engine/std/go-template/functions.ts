@@ -5,6 +5,7 @@ import { type Functions, func, type TemplateFunction } from './signature'
 import { fail } from './syntax'
 import {
   formatTemplateValue,
+  type GoValue,
   goType,
   Int,
   integerOf,
@@ -16,7 +17,6 @@ import {
   namedTypeOf,
   sliceString,
   stringBytes,
-  type GoValue,
 } from './values'
 
 /** The built-in functions of Go's `text/template`. The executor short-circuits `and` and `or`. */

@@ -1,16 +1,16 @@
 import { unquoteGo } from '../go-quotes'
 import { goQuote } from '../go-text'
-import { TemplateLimitError, spend } from './limits'
+import { spend, TemplateLimitError } from './limits'
 import type { Functions } from './signature'
 import {
-  type TemplateCommand,
   isBlank,
   type Nodes,
-  type TemplatePipe,
   type Template,
+  type TemplateCommand,
   TemplateError,
   type TemplateNode,
   type TemplateOperand,
+  type TemplatePipe,
   type TemplateSource,
 } from './syntax'
 import { type TemplateToken, tokenizeTemplate } from './tokens'

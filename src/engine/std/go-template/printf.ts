@@ -3,6 +3,7 @@ import { goFloat, goQuote, padExponent } from '../go-text'
 import { nested, spend, spendOnCharacters } from './limits'
 import {
   formatTemplateValue,
+  type GoValue,
   goType,
   integerOf,
   isDict,
@@ -10,7 +11,6 @@ import {
   itemsOf,
   sortedKeys,
   stringBytes,
-  type GoValue,
 } from './values'
 
 interface Verb {
@@ -86,7 +86,8 @@ function formatVerb(value: GoValue, verb: Verb): string {
 
 /** Formats a value like `%#v`. */
 function goSyntax(value: GoValue): string {
-  const format = (item: GoValue) => (isNil(item) ? 'interface {}(nil)' : nested(() => goSyntax(item)))
+  const format = (item: GoValue) =>
+    isNil(item) ? 'interface {}(nil)' : nested(() => goSyntax(item))
   const parts = isDict(value)
     ? sortedKeys(value).map((key) => `${format(key)}:${format(value[key])}`)
     : itemsOf(value)?.map(format)

@@ -5,8 +5,8 @@ import { type RegexStep, StepCompiler } from './steps'
 import {
   BadExpression,
   type Boundary,
-  type RegexNode,
   PosixParser,
+  type RegexNode,
   type Syntax,
   sequence,
 } from './syntax'

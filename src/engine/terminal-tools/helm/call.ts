@@ -9,7 +9,7 @@ import type { Environment, ServerHandle } from '../kubectl/environment'
 import { resolveKubeContext } from '../kubectl/kubeconfig'
 import { HelmError } from './chart/error'
 import { messageOf } from './errors'
-import { connectionFlags, readSettings, type HelmSettings } from './settings'
+import { connectionFlags, type HelmSettings, readSettings } from './settings'
 
 const userAgent = 'Helm/4.2.0'
 

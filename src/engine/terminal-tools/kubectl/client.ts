@@ -2,12 +2,12 @@ import type { Status } from '../../api/generated/meta-v1'
 import { fieldGap, unsimulatedPodFields } from '../../api/kinds/pod/unsimulated-fields'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import {
-  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
   findKind,
   findResource,
   fullName,
+  type ResourceVersionInfo,
   resourcesOf,
   staleVersionsOf,
 } from '../../client/discovery'
@@ -200,7 +200,11 @@ export class Client {
    * Warns if a short name matches several resources. For example, `ev` matches the events of two
    * API groups.
    */
-  *#warnIfAmbiguous(all: readonly ResourceVersionInfo[], found: ResourceVersionInfo, typeName: string): Task<void> {
+  *#warnIfAmbiguous(
+    all: readonly ResourceVersionInfo[],
+    found: ResourceVersionInfo,
+    typeName: string,
+  ): Task<void> {
     if (!found.shortNames.includes(typeName)) return
     for (const other of all) {
       if (!other.isPreferred || !other.shortNames.includes(typeName)) continue

@@ -6,7 +6,7 @@ import { bytesOf } from '../../std/bytes'
 import { encodeUrlPart } from '../../std/url-query'
 import { reasonPhrases } from '../../userland/net/statuses'
 import type { Output } from '../../userland/shell/streams'
-import { type Environment, type ServerHandle, type ServerAddress, userAgent } from './environment'
+import { type Environment, type ServerAddress, type ServerHandle, userAgent } from './environment'
 import { klogHeader } from './writing/log'
 
 /** The verbosity from which each part is logged. */

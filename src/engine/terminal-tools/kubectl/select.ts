@@ -2,7 +2,7 @@
 // `resource.Builder`.
 import { matchesLabels, parseLabelSelector } from '../../api/machinery/selectors'
 import type { KubeObject } from '../../api/object'
-import { type ResourceVersionInfo, inCategory, nameOf } from '../../client/discovery'
+import { inCategory, nameOf, type ResourceVersionInfo } from '../../client/discovery'
 import type { Task } from '../../sim/task'
 import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
@@ -165,7 +165,11 @@ function labelSelectorOf({ command, flags }: Call): string {
 const hasFlag = ({ command }: Call, name: string) =>
   command.flags?.some((flag) => flag.name === name) ?? false
 
-function* listTargets(call: Call, resource: ResourceVersionInfo, query: Query): Task<readonly Target[]> {
+function* listTargets(
+  call: Call,
+  resource: ResourceVersionInfo,
+  query: Query,
+): Task<readonly Target[]> {
   const isClusterWide =
     !resource.namespaced || (hasFlag(call, 'all-namespaces') && call.flags.is('all-namespaces'))
   const items = yield* call.client.list(resource, isClusterWide ? undefined : call.namespace, query)

@@ -1,7 +1,7 @@
 import { formatTime, monthNames } from '../../api/machinery/time'
 import { machineIds } from '../../userland/linux/machine-ids'
 import { bootHeader } from '../../userland/shell/journal-path'
-import type { SystemdJournal, JournalLine } from './systemd'
+import type { JournalLine, SystemdJournal } from './systemd'
 
 interface UnitQuery {
   readonly machine: string
@@ -10,7 +10,10 @@ interface UnitQuery {
 }
 
 /** Formats a unit's last lines of the current boot, as `systemctl status` prints them. */
-export function unitJournalText(journal: SystemdJournal, { machine, unit, count }: UnitQuery): string {
+export function unitJournalText(
+  journal: SystemdJournal,
+  { machine, unit, count }: UnitQuery,
+): string {
   const lines = journal.lines.filter((line) => line.unit === unit).slice(-count)
   return lines.map((line) => formatLine(machine, line)).join('')
 }

@@ -14,7 +14,7 @@ export interface HostServer {
 /** The name under which a process provides the `HostServer` of a port to its machine. */
 export const hostServerName = (port: number): string => `tcp:${port}`
 
-/** A pod's HTTP server in the mirror, where it answers the user's reads without changing the run. */
+/** A pod's HTTP server in the read-only loop, where it answers the user's reads without changing the run. */
 export interface ReadOnlyServer {
   handle(request: HttpRequest): Future<HttpResponse>
 }

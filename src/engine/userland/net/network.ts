@@ -151,8 +151,10 @@ export const transportOf = ({ protocolMessage }: NetworkPayload): IpProtocol =>
     ? protocolMessage.protocol
     : 'tcp'
 
-export const connectionOf = ({ http, protocolMessage }: NetworkPayload): TcpConnection | undefined =>
-  (http ?? protocolMessage)?.connection
+export const connectionOf = ({
+  http,
+  protocolMessage,
+}: NetworkPayload): TcpConnection | undefined => (http ?? protocolMessage)?.connection
 
 /**
  * The handlers of a listening port. The connection is closed if a request has no matching handler.

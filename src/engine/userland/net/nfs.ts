@@ -4,7 +4,7 @@ import { type Future, type Task, wait } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { FileTree, PathSegments } from '../files/tree'
 import type { Mount, MountDevice, ResolvedPath } from '../files/walk'
-import type { SocketNetwork, NetworkError, PortService, ProtocolMessage } from './network'
+import type { NetworkError, PortService, ProtocolMessage, SocketNetwork } from './network'
 
 export const nfsPort = 2049
 /** `mount.nfs` retries for two minutes in the foreground. */

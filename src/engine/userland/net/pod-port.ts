@@ -1,7 +1,7 @@
 // What the container runtime and the node's datapath exchange about a pod.
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { HttpResponse, NetworkPayload, IpProtocol } from './network'
+import type { HttpResponse, IpProtocol, NetworkPayload } from './network'
 
 /**
  * A pod's name resolution settings: the contents of its `/etc/resolv.conf`, and its `hostAliases`.

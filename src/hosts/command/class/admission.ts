@@ -12,7 +12,7 @@ import {
   type ToTeacher,
 } from '#teaching/live-class/messages'
 import type { ClassCredentials } from './credentials'
-import { type Handlers, type RelayPeer, Relay } from './relay'
+import { type Handlers, Relay, type RelayPeer } from './relay'
 import { RelayTokenBucket } from './token-bucket'
 
 type AnyPeer = RelayPeer<ToStudent | ToTeacher>
@@ -65,7 +65,8 @@ export class ClassAdmission {
   }
 
   #countGuess(address: string): void {
-    const bucket = this.#guesses.get(address) ?? new RelayTokenBucket(GUESSES_BURST, GUESSES_PER_SECOND)
+    const bucket =
+      this.#guesses.get(address) ?? new RelayTokenBucket(GUESSES_BURST, GUESSES_PER_SECOND)
     bucket.take()
     this.#guesses.set(address, bucket)
     if (this.#guesses.size > ADDRESSES_MAX) this.#guesses.delete(this.#guesses.keys().next().value!)

@@ -10,11 +10,11 @@ import {
   asFromStudent,
   asFromTeacher,
   type ClassInfo,
+  type ClassPolicy,
   type CloseReason,
   type FromStudent,
   type FromTeacher,
   type MessagePart,
-  type ClassPolicy,
   type ToStudent,
   type ToTeacher,
 } from '#teaching/live-class/messages'
@@ -172,7 +172,10 @@ export class Relay {
   }
 
   /** Adds a part of a destination to those before it. Undefined once the file is complete. */
-  #storePart(part: { readonly type: 'part' } & MessagePart, before?: StoredFile): StoredFile | undefined {
+  #storePart(
+    part: { readonly type: 'part' } & MessagePart,
+    before?: StoredFile,
+  ): StoredFile | undefined {
     const stored = before?.file === part.file ? before : { file: part.file, parts: [] }
     if (stored.parts.length < PARTS_MAX) stored.parts.push(encode(part))
     if (!part.isLast) return stored

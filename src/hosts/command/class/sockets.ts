@@ -87,7 +87,10 @@ function rejectHandshake(stream: Duplex, status: string): void {
   stream.end(response, () => stream.destroy())
 }
 
-type Admit = (peer: RelayPeer<ToStudent | ToTeacher>, hello: unknown) => ReturnType<ClassAdmission['admit']>
+type Admit = (
+  peer: RelayPeer<ToStudent | ToTeacher>,
+  hello: unknown,
+) => ReturnType<ClassAdmission['admit']>
 
 function serve(socket: WebSocket, queuedBytesMax: number, admit: Admit): void {
   let handlers: Handlers | undefined

@@ -1,4 +1,4 @@
-import { firstEmptyHeaders, HeaderReader, type SpdyHeaders, laterEmptyHeaders } from './headers'
+import { firstEmptyHeaders, HeaderReader, laterEmptyHeaders, type SpdyHeaders } from './headers'
 
 /** The control frame types: SYN_STREAM, SYN_REPLY, RST_STREAM and PING. */
 const frameTypes = { open: 1, reply: 2, reset: 3, ping: 6 } as const

@@ -3,7 +3,7 @@
 import { OpenError } from '#engine/import-export/app/limits'
 import { parseDuration } from '#engine/lab/commands/duration'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
-import { type TrialPool, TrialError } from '#teaching/what-if/pool'
+import { TrialError, type TrialPool } from '#teaching/what-if/pool'
 import { experimentKinds, isNamed, type Report, type ReportRow } from '#teaching/what-if/report'
 import { runReport } from '#teaching/what-if/run-report'
 import { reportMarkdown } from '#teaching/what-if/text/markdown'

@@ -1,5 +1,5 @@
 // The output of `kubarium what-if --json`. Programs read it, so fields may only be added.
-import type { VisitOutcome, Report, ReportRow, WeakSpot } from '#teaching/what-if/report'
+import type { Report, ReportRow, VisitOutcome, WeakSpot } from '#teaching/what-if/report'
 import { omissionsIn, untestedIn } from '#teaching/what-if/text/report-text'
 import { spotText, titleOf } from '#teaching/what-if/text/spot-text'
 import { severityOf } from '#teaching/what-if/weak-spots'

@@ -1,7 +1,7 @@
 // Replays a learner's attempt that another engine recorded. Unlike `restore`, it repairs nothing: the
 // outcome comes from the learner's file, so it may only decide whether the replay has diverged.
 import type { Cluster } from '#engine/cluster/cluster'
-import { type Attempt, type RunInput, isSpeed, stepBegunBy } from '#engine/lab/runs/run'
+import { type Attempt, isSpeed, type RunInput, stepBegunBy } from '#engine/lab/runs/run'
 import { minutes } from '#engine/sim/time'
 import type { Player } from '../player'
 import { AdaptedReplay } from './adapted-replay'

@@ -5,7 +5,12 @@ import type { Node, PersistentVolume, Pod, Service } from '#engine/api/generated
 import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
 import type { Cluster } from '#engine/cluster/cluster'
 import { memberOn } from '#engine/cluster/etcd-members'
-import { type DrawnValues, type RunInput, stepBegunBy, type UntimedInput } from '#engine/lab/runs/run'
+import {
+  type DrawnValues,
+  type RunInput,
+  stepBegunBy,
+  type UntimedInput,
+} from '#engine/lab/runs/run'
 import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import type { Machine } from '#engine/sim/machine'
 import { familyOf, tokensOf } from './counterparts'

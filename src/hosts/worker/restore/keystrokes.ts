@@ -27,7 +27,10 @@ export function joinTypedNames(inputs: readonly RunInput[]): readonly RunInput[]
 }
 
 /** The word that a keystroke ends, after the `earlier` inputs. Undefined for any other input. */
-export function wordEndedBy(action: UntimedInput, earlier: readonly RunInput[]): string | undefined {
+export function wordEndedBy(
+  action: UntimedInput,
+  earlier: readonly RunInput[],
+): string | undefined {
   if (keysOf(action) === undefined) return undefined
   const start = earlier.findLastIndex((input) => !areOneWord(action, input)) + 1
   return spell([...earlier.slice(start), action])

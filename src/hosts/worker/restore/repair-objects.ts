@@ -6,7 +6,7 @@ import type { ApiRequest, ApiResponse } from '#engine/client/request'
 import { compose, isEmpty } from '#engine/cluster/user-actions/partial-object'
 import { errorOf } from '#engine/cluster/user-actions/user-actions'
 import { isSystemTaint } from '#engine/import-export/manifests/manifest-of'
-import type { RunOutcome, RestoreProblem } from '#engine/lab/runs/outcome'
+import type { RestoreProblem, RunOutcome } from '#engine/lab/runs/outcome'
 import { seconds } from '#engine/sim/time'
 import type { Player } from '../player'
 import { findObject } from './find-object'
@@ -36,7 +36,10 @@ interface Write {
  * Creates, patches and deletes objects until they are as the user left them. Returns the remaining
  * differences.
  */
-export async function repairObjects(player: Player, outcome: RunOutcome): Promise<RestoreProblem[]> {
+export async function repairObjects(
+  player: Player,
+  outcome: RunOutcome,
+): Promise<RestoreProblem[]> {
   const errors = new Map<string, string>()
   let isApiDown = false
   for (let round = 1; ; round++) {
@@ -64,7 +67,10 @@ export async function repairObjects(player: Player, outcome: RunOutcome): Promis
   }
 }
 
-function compare(live: readonly KubeObject[], { objects, state }: RunOutcome): readonly Difference[] {
+function compare(
+  live: readonly KubeObject[],
+  { objects, state }: RunOutcome,
+): readonly Difference[] {
   const differences: Difference[] = []
   const definitions = live.filter(
     ({ kind }) => kind === 'CustomResourceDefinition',

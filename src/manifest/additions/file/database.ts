@@ -1,16 +1,16 @@
 import { productNamed, splitWords } from '#engine/lab/calls/products'
 import { shortRepository } from '#engine/lab/calls/repository-patterns'
+import type { AppIndex } from '../app-index'
 import { controller, passwordVariable, secret } from '../builders'
-import { blank, type DraftObject, type AdditionEntry, noted, plain } from '../draft'
+import { type AdditionEntry, type DraftObject, noted, plain, tabStop } from '../draft'
 import { listening } from '../images'
-import type { AppIndex } from '../survey'
 import { namespaceOfFile, workloadMetadata } from './new-workload'
 
-function draftDatabase(survey: AppIndex, name: string): DraftObject {
+function draftDatabase(appIndex: AppIndex, name: string): DraftObject {
   const { image = name, port, login, requires = {} } = productNamed(name)
-  const metadata = workloadMetadata(survey, name)
+  const metadata = workloadMetadata(appIndex, name)
   const own = plain<string>(metadata.name)
-  const password = survey.metadata(`${own}-password`, ['Secret'], namespaceOfFile(survey))
+  const password = appIndex.metadata(`${own}-password`, ['Secret'], namespaceOfFile(appIndex))
   const required = Object.entries(requires)
     .filter(([, names]) => splitWords(names).includes(shortRepository(image)))
     .map(([variable]) => passwordVariable(variable, password.name))
@@ -18,7 +18,7 @@ function draftDatabase(survey: AppIndex, name: string): DraftObject {
   const [variable] = login?.hasUserDatabase ? [] : splitWords(login?.database)
   const database = noted('Creates this database at the first start', {
     name: variable,
-    value: blank('app'),
+    value: tabStop('app'),
   })
   const env = variable ? [...required, database] : required
   const container = { name, image, ports: listening(port), env: env.length > 0 ? env : undefined }
@@ -32,12 +32,12 @@ function draftDatabase(survey: AppIndex, name: string): DraftObject {
   }
 }
 
-export const databases = (survey: AppIndex): readonly AdditionEntry[] =>
+export const databases = (appIndex: AppIndex): readonly AdditionEntry[] =>
   ['redis', 'postgres', 'mysql', 'mongodb'].map((id) => ({
     id,
     label: productNamed(id).label ?? id,
     term: 'Deployment',
     kinds: ['Deployment'],
     submenu: 'A database',
-    draft: () => draftDatabase(survey, id),
+    draft: () => draftDatabase(appIndex, id),
   }))

@@ -3,9 +3,9 @@
 import type { Service } from '#engine/api/generated/core-v1'
 import { typeOf } from '#engine/explain/references/object-type'
 import { predictLabels, WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
+import type { AppIndex } from '../app-index'
 import type { Metadata } from '../builders'
 import { type AdditionEntry, firstFree, noted, plain } from '../draft'
-import type { AppIndex } from '../survey'
 
 /** The last Namespace of the file, or else the namespace of its last object. */
 export function namespaceOfFile({ app }: AppIndex): string {
@@ -15,16 +15,16 @@ export function namespaceOfFile({ app }: AppIndex): string {
 }
 
 /** Its name is also its pods' label `app`, which no other pod may have, and no Service may select. */
-export function workloadMetadata(survey: AppIndex, base: string): Metadata {
-  const namespace = namespaceOfFile(survey)
-  const workloads = WORKLOAD_TYPES.flatMap((type) => survey.all(type, namespace))
-  const services = survey.all<Service>('Service', namespace)
+export function workloadMetadata(appIndex: AppIndex, base: string): Metadata {
+  const namespace = namespaceOfFile(appIndex)
+  const workloads = WORKLOAD_TYPES.flatMap((type) => appIndex.all(type, namespace))
+  const services = appIndex.all<Service>('Service', namespace)
   const taken = new Set([
     ...[...workloads, ...services].map(({ metadata }) => metadata.name),
     ...workloads.map((workload) => predictLabels(workload)[0]?.app),
     ...services.map(({ spec }) => spec?.selector?.app),
   ])
-  return survey.metadata(
+  return appIndex.metadata(
     firstFree(base, (name) => taken.has(name)),
     [],
     namespace,
@@ -44,11 +44,11 @@ export const workloadAddition =
     { name, note, container, ...entry }: Description,
     build: (metadata: Metadata, podSpec: object) => object,
   ) =>
-  (survey: AppIndex): AdditionEntry => ({
+  (appIndex: AppIndex): AdditionEntry => ({
     ...entry,
     kinds: [entry.term],
     draft() {
-      const metadata = workloadMetadata(survey, name ?? entry.id)
+      const metadata = workloadMetadata(appIndex, name ?? entry.id)
       const summary = `the ${entry.term} ${plain(metadata.name)}`
       return { objects: [noted(note, build(metadata, { containers: [container] }))], summary }
     },

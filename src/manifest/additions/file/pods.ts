@@ -1,6 +1,6 @@
 // The workloads that are neither a web app, a database nor a job.
 import { controller, pod } from '../builders'
-import { blank, noted } from '../draft'
+import { noted, tabStop } from '../draft'
 import { endless, nginx, shell } from '../images'
 import { workloadAddition } from './new-workload'
 
@@ -14,7 +14,7 @@ export const worker = workloadAddition(
   },
   (metadata, podSpec) =>
     controller('Deployment', metadata, {
-      replicas: noted('How many pods run', blank(1)),
+      replicas: noted('How many pods run', tabStop(1)),
       podSpec,
     }),
 )
@@ -56,7 +56,7 @@ export const statefulSet = workloadAddition(
   (metadata, podSpec) =>
     controller('StatefulSet', metadata, {
       serviceName: noted('Its Service, once you add an address', metadata.name),
-      replicas: blank(2),
+      replicas: tabStop(2),
       podSpec,
     }),
 )

@@ -1,14 +1,14 @@
 import { type WebServer, webServers } from '#engine/lab/calls/web-servers'
+import type { AppIndex } from '../app-index'
 import { controller } from '../builders'
-import { blank, type DraftObject, type AdditionEntry, noted, plain, unknown } from '../draft'
+import { type AdditionEntry, type DraftObject, noted, plain, tabStop, unknown } from '../draft'
 import { databaseWarning, listening, neededLabel, nginx } from '../images'
-import type { AppIndex } from '../survey'
 import { workloadMetadata } from './new-workload'
 
-export function webApps(survey: AppIndex): readonly AdditionEntry[] {
+export function webApps(appIndex: AppIndex): readonly AdditionEntry[] {
   const draft = (base: string, container: object): DraftObject => {
-    const metadata = workloadMetadata(survey, base)
-    const replicas = noted('How many pods run', blank(1))
+    const metadata = workloadMetadata(appIndex, base)
+    const replicas = noted('How many pods run', tabStop(1))
     const podSpec = { containers: [container] }
     const deployment = controller('Deployment', metadata, { replicas, podSpec })
     return {
@@ -34,7 +34,7 @@ export function webApps(survey: AppIndex): readonly AdditionEntry[] {
       ...common,
       id: 'own-image',
       label: 'Your own image',
-      disabled: !survey.app.hasRemedies && "Your own image can't run here",
+      disabled: !appIndex.app.hasRemedies && "Your own image can't run here",
       draft: () =>
         draft('my-app', {
           name: 'app',

@@ -1,13 +1,13 @@
 import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { AppIndex } from '../app-index'
 import { object } from '../builders'
-import { blank, type AdditionEntry, noted } from '../draft'
-import type { AppIndex } from '../survey'
+import { type AdditionEntry, noted, tabStop } from '../draft'
 
 /** Leaves room for a rollout, and for the app to grow. */
-const countAbove = (count: number, least: number) => blank(`${Math.max(least, count * 2)}`)
+const countAbove = (count: number, least: number) => tabStop(`${Math.max(least, count * 2)}`)
 
-export function quota(survey: AppIndex, namespace: string, index: number): AdditionEntry {
-  const [existing] = survey.all('ResourceQuota', namespace)
+export function quota(appIndex: AppIndex, namespace: string, index: number): AdditionEntry {
+  const [existing] = appIndex.all('ResourceQuota', namespace)
   return {
     id: 'quota',
     label: 'A quota',
@@ -15,8 +15,8 @@ export function quota(survey: AppIndex, namespace: string, index: number): Addit
     kinds: ['ResourceQuota'],
     disabled: existing && `It has the quota ${existing.metadata.name}`,
     draft() {
-      const count = (type: string) => survey.all(type, namespace).length
-      const planned = survey.workloads
+      const count = (type: string) => appIndex.all(type, namespace).length
+      const planned = appIndex.workloads
         .filter((workload) => workload.namespace === namespace)
         .reduce((sum, { object }) => sum + ((object as Deployment).spec?.replicas ?? 1), 0)
       const hard = noted('The most objects of each kind', {
@@ -24,7 +24,7 @@ export function quota(survey: AppIndex, namespace: string, index: number): Addit
         services: countAbove(count('Service'), 10),
         persistentvolumeclaims: countAbove(count('PersistentVolumeClaim'), 10),
       })
-      const metadata = survey.metadata('counts', ['ResourceQuota'], namespace)
+      const metadata = appIndex.metadata('counts', ['ResourceQuota'], namespace)
       const added = object('v1', 'ResourceQuota', metadata, { spec: { hard } })
       return {
         objects: [noted('Limits what the namespace can hold', added)],

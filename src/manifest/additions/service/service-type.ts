@@ -1,8 +1,8 @@
 // The ways in that are a Service's own type.
 import type { Service } from '#engine/api/generated/core-v1'
+import type { AppIndex } from '../app-index'
 import { type AdditionEntry, noted } from '../draft'
 import { connectionsThrough, evaluate } from '../policies'
-import type { AppIndex } from '../survey'
 
 const types = [
   { id: 'node-port', noun: 'node port', term: 'NodePort', note: 'Opens a port on every node' },
@@ -14,24 +14,28 @@ const types = [
   },
 ]
 
-function refusalOf(survey: AppIndex, service: Service, wanted: string): string | undefined {
+function refusalOf(appIndex: AppIndex, service: Service, wanted: string): string | undefined {
   const { type, clusterIP } = service.spec ?? {}
   if (type === wanted || type === 'LoadBalancer') return 'It has one already'
   if (type === 'ExternalName') return 'It is only another name'
   if (clusterIP === 'None') return 'A headless Service has no address'
-  const verdicts = connectionsThrough(survey, service, { from: undefined }).map((visit) =>
-    evaluate(survey, visit, 'ingress'),
+  const verdicts = connectionsThrough(appIndex, service, { from: undefined }).map((visit) =>
+    evaluate(appIndex, visit, 'ingress'),
   )
   const [policy] = verdicts.some(({ isAllowed }) => isAllowed) ? [] : (verdicts[0]?.policies ?? [])
   return policy && `The policy ${policy.metadata.name} keeps visitors out`
 }
 
-export const serviceTypes = (survey: AppIndex, service: Service, index: number): readonly AdditionEntry[] =>
+export const serviceTypes = (
+  appIndex: AppIndex,
+  service: Service,
+  index: number,
+): readonly AdditionEntry[] =>
   types.map(({ id, noun, term, note }) => ({
     id,
     label: `A ${noun}`,
     term,
-    disabled: refusalOf(survey, service, term),
+    disabled: refusalOf(appIndex, service, term),
     draft: () => ({
       fields: [{ object: index, path: ['spec', 'type'], value: noted(note, term) }],
       summary: `a ${noun} to ${service.metadata.name}`,

@@ -1,8 +1,8 @@
 import type { StatefulSet } from '#engine/api/generated/apps-v1'
 import { isStandIn } from '#engine/lab/calls/stand-in-images'
+import type { AppIndex } from '../app-index'
 import { service } from '../builders'
 import { type AdditionEntry, noted, plain, unknown } from '../draft'
-import type { AppIndex } from '../survey'
 import type { FileWorkload } from '../workload'
 import { editWorkload, labelPods, needsDatabase, sharedLabels } from './edit-workload'
 
@@ -10,22 +10,25 @@ import { editWorkload, labelPods, needsDatabase, sharedLabels } from './edit-wor
 const webPorts = [3000, 5000, 8000, 8080]
 
 /** The name of the headless Service that a StatefulSet names. Undefined if it exists, or none is named. */
-function missingServiceName(survey: AppIndex, { object, namespace }: FileWorkload): string | undefined {
+function missingServiceName(
+  appIndex: AppIndex,
+  { object, namespace }: FileWorkload,
+): string | undefined {
   const name = (object as StatefulSet).spec?.serviceName
-  return name && !survey.find('Service', name, namespace) ? name : undefined
+  return name && !appIndex.find('Service', name, namespace) ? name : undefined
 }
 
 /** Returns a new Service for a workload whose pods have labels, with its name and its port. */
 export function newService(
-  survey: AppIndex,
+  appIndex: AppIndex,
   workload: FileWorkload,
-  { selector = workload.selector, isNameBlank = true },
+  { selector = workload.selector, isNameTabStop = true },
 ) {
-  const headless = missingServiceName(survey, workload)
-  const free = survey.metadata(workload.name, ['Service'], workload.namespace)
+  const headless = missingServiceName(appIndex, workload)
+  const free = appIndex.metadata(workload.name, ['Service'], workload.namespace)
   const metadata = {
     ...free,
-    name: headless ?? (isNameBlank ? free.name : plain<string>(free.name)),
+    name: headless ?? (isNameTabStop ? free.name : plain<string>(free.name)),
   }
   const target = workload.port
   const isMapped = !headless && !workload.store && webPorts.includes(target ?? 8080)
@@ -43,35 +46,35 @@ export function newService(
   return { object: noted('One name and address for the pods', added), name: metadata.name, port }
 }
 
-function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
-  const [existing] = survey.servicesOf(workload)
-  if (existing && !missingServiceName(survey, workload))
+function refusalOf(appIndex: AppIndex, workload: FileWorkload): string | false {
+  const [existing] = appIndex.servicesOf(workload)
+  if (existing && !missingServiceName(appIndex, workload))
     return `It has the Service ${existing.metadata.name}`
   const mayListen = workload.port || (isStandIn(workload.main) && !workload.isBatch)
   return !mayListen && 'Its container has no port'
 }
 
-export const address = (survey: AppIndex, workload: FileWorkload): AdditionEntry => ({
+export const address = (appIndex: AppIndex, workload: FileWorkload): AdditionEntry => ({
   id: 'service',
   label: 'An address',
   term: 'Service',
   kinds: ['Service'],
-  disabled: refusalOf(survey, workload),
+  disabled: refusalOf(appIndex, workload),
   draft() {
-    const { selector, edits } = labelPods(survey, workload)
-    const following = [newService(survey, workload, { selector }).object]
-    const shared = sharedLabels(survey, workload)
+    const { selector, edits } = labelPods(appIndex, workload)
+    const following = [newService(appIndex, workload, { selector }).object]
+    const shared = sharedLabels(appIndex, workload)
     const warnings = [
-      needsDatabase(survey, workload),
+      needsDatabase(appIndex, workload),
       shared && `${shared}, which gets requests too.`,
     ]
-    return editWorkload(survey, workload, { noun: 'an address', edits, following, warnings })
+    return editWorkload(appIndex, workload, { noun: 'an address', edits, following, warnings })
   },
 })
 
 /** A host name is added to a Service. Until a web app has one, its menu shows the way there. */
-export function hostNameHint(survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] {
-  if (workload.store || refusalOf(survey, workload)) return []
+export function hostNameHint(appIndex: AppIndex, workload: FileWorkload): readonly AdditionEntry[] {
+  if (workload.store || refusalOf(appIndex, workload)) return []
   const entry = { id: 'ingress', label: 'A host name', term: 'Ingress', kinds: ['Ingress'] }
   return [{ ...entry, disabled: 'Add an address first', draft: () => ({ summary: '' }) }]
 }

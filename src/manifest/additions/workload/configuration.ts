@@ -1,9 +1,9 @@
 // Settings and a password, each as variables or as files.
 import { variablesOf } from '#engine/lab/calls/settings'
+import type { AppIndex } from '../app-index'
 import { configMap, passwordVariable, secret } from '../builders'
-import { append, blank, type AdditionEntry, firstFree, noted, type EditableText } from '../draft'
-import type { AppIndex } from '../survey'
-import { freeMount, type FileWorkload } from '../workload'
+import { type AdditionEntry, append, type EditableText, firstFree, noted, tabStop } from '../draft'
+import { type FileWorkload, freeMount } from '../workload'
 import { editWorkload } from './edit-workload'
 
 const sources = [
@@ -29,22 +29,27 @@ const sources = [
 
 type Source = (typeof sources)[number]
 
-function asVariables(survey: AppIndex, workload: FileWorkload, { kind }: Source, name: EditableText) {
+function asVariables(
+  appIndex: AppIndex,
+  workload: FileWorkload,
+  { kind }: Source,
+  name: EditableText,
+) {
   const { main, mainPath } = workload
   if (kind === 'ConfigMap') {
     const item = noted('Each setting becomes a variable', { configMapRef: { name } })
     return append([...mainPath, 'envFrom'], main.envFrom, item)
   }
-  const variables = variablesOf(survey.callerOf(workload))
+  const variables = variablesOf(appIndex.callerOf(workload))
   const variable = firstFree('PASSWORD', (free) => variables.has(free), '_')
-  return append([...mainPath, 'env'], main.env, passwordVariable(blank(variable), name))
+  return append([...mainPath, 'env'], main.env, passwordVariable(tabStop(variable), name))
 }
 
 function asFiles(workload: FileWorkload, { id, kind, volume }: Source, source: EditableText) {
   const { main, mainPath, spec, specPath } = workload
   const free = freeMount(workload, id, `/etc/${id}`)
-  const name = blank(free.name)
-  const mount = { name, mountPath: blank(free.path), readOnly: true }
+  const name = tabStop(free.name)
+  const mount = { name, mountPath: tabStop(free.path), readOnly: true }
   return [
     ...append(
       [...mainPath, 'volumeMounts'],
@@ -59,7 +64,10 @@ function asFiles(workload: FileWorkload, { id, kind, volume }: Source, source: E
   ]
 }
 
-export const configuration = (survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] =>
+export const configuration = (
+  appIndex: AppIndex,
+  workload: FileWorkload,
+): readonly AdditionEntry[] =>
   sources.flatMap((source) =>
     [false, true].map((isFiles) => ({
       id: isFiles ? `${source.id}-files` : source.id,
@@ -69,12 +77,12 @@ export const configuration = (survey: AppIndex, workload: FileWorkload): readonl
       submenu: source.submenu,
       draft() {
         const { id, noun, kind, build, note } = source
-        const metadata = survey.metadata(`${workload.name}-${id}`, [kind], workload.namespace)
+        const metadata = appIndex.metadata(`${workload.name}-${id}`, [kind], workload.namespace)
         const edits = isFiles
           ? asFiles(workload, source, metadata.name)
-          : asVariables(survey, workload, source, metadata.name)
+          : asVariables(appIndex, workload, source, metadata.name)
         const needed = [noted(note, build(metadata))]
-        return editWorkload(survey, workload, { noun, edits, needed })
+        return editWorkload(appIndex, workload, { noun, edits, needed })
       },
     })),
   )

@@ -1,18 +1,26 @@
 import { splitWords } from '#engine/lab/calls/products'
 import { variablesOf } from '#engine/lab/calls/settings'
 import { webImageOf, webServerOf } from '#engine/lab/calls/web-servers'
-import { append, blank, type DraftObject, type AdditionEntry, firstFree, noted, plain } from '../draft'
+import type { AppIndex } from '../app-index'
+import {
+  type AdditionEntry,
+  append,
+  type DraftObject,
+  firstFree,
+  noted,
+  plain,
+  tabStop,
+} from '../draft'
 import { neededLabel } from '../images'
-import type { AppIndex } from '../survey'
 import type { FileWorkload } from '../workload'
 import { newService } from './address'
 import { editWorkload, needsDatabase } from './edit-workload'
 import { loginOf } from './login'
 
 /** Returns the Service that leads to a workload's port. `object` is undefined if it exists. */
-function serviceFor(survey: AppIndex, callee: FileWorkload, isNameBlank: boolean) {
+function serviceFor(appIndex: AppIndex, callee: FileWorkload, isNameTabStop: boolean) {
   const named = callee.main.ports?.find(({ containerPort }) => containerPort === callee.port)?.name
-  for (const { metadata, spec } of survey.servicesOf(callee)) {
+  for (const { metadata, spec } of appIndex.servicesOf(callee)) {
     const found = spec.ports?.find(({ port, targetPort = port }) =>
       [callee.port, named].includes(targetPort),
     )
@@ -20,23 +28,28 @@ function serviceFor(survey: AppIndex, callee: FileWorkload, isNameBlank: boolean
     const port = spec.clusterIP === 'None' ? callee.port : found?.port
     if (port) return { name: metadata.name, port, object: undefined }
   }
-  return newService(survey, callee, { isNameBlank })
+  return newService(appIndex, callee, { isNameTabStop })
 }
 
 /** Returns the first part of the variables' names, such as `DB`. */
-function prefixOf(survey: AppIndex, caller: FileWorkload, { store }: FileWorkload): string {
+function prefixOf(appIndex: AppIndex, caller: FileWorkload, { store }: FileWorkload): string {
   const isSql = store?.family === 'postgres' || store?.family === 'mysql'
   const word = isSql ? 'db' : (store?.family ?? store?.names.split(/[ /-]/)[0] ?? 'api')
-  const names = [...variablesOf(survey.callerOf(caller)).keys()]
+  const names = [...variablesOf(appIndex.callerOf(caller)).keys()]
   const isTaken = (prefix: string) => names.some((name) => name.startsWith(`${prefix}_`))
   return firstFree(word.toUpperCase(), isTaken, '')
 }
 
-function variablesFor(survey: AppIndex, caller: FileWorkload, callee: FileWorkload, host: object) {
+function variablesFor(
+  appIndex: AppIndex,
+  caller: FileWorkload,
+  callee: FileWorkload,
+  host: object,
+) {
   const needs = webImageOf(caller.main)?.needs
-  const prefix = needs?.prefix ?? prefixOf(survey, caller, callee)
-  const nameOf = (part: string) => (needs ? `${prefix}_${part}` : blank(`${prefix}_${part}`))
-  const login = Object.entries(loginOf(survey, callee)).flatMap(([part, value]) => {
+  const prefix = needs?.prefix ?? prefixOf(appIndex, caller, callee)
+  const nameOf = (part: string) => (needs ? `${prefix}_${part}` : tabStop(`${prefix}_${part}`))
+  const login = Object.entries(loginOf(appIndex, callee)).flatMap(([part, value]) => {
     if (!value) return []
     const variable = { name: nameOf(part), ...value }
     return part === 'PASSWORD'
@@ -49,14 +62,18 @@ function variablesFor(survey: AppIndex, caller: FileWorkload, callee: FileWorklo
   return [noted(note, { name: nameOf(callee.store ? 'HOST' : 'URL'), ...host }), ...login]
 }
 
-function draftConnection(survey: AppIndex, caller: FileWorkload, callee: FileWorkload): DraftObject {
+function draftConnection(
+  appIndex: AppIndex,
+  caller: FileWorkload,
+  callee: FileWorkload,
+): DraftObject {
   const suffix = callee.namespace === caller.namespace ? '' : `.${callee.namespace}`
   // A name that is only a part of the variable's value can't change together with it.
-  const isNameBlank = !suffix && callee.port === callee.store?.port
-  const { name, port, object } = serviceFor(survey, callee, isNameBlank)
+  const isNameTabStop = !suffix && callee.port === callee.store?.port
+  const { name, port, object } = serviceFor(appIndex, callee, isNameTabStop)
   const address = `${plain(name)}${suffix}${port === (callee.store?.port ?? 80) ? '' : `:${port}`}`
   const text = callee.store ? address : `http://${address}`
-  const variables = variablesFor(survey, caller, callee, {
+  const variables = variablesFor(appIndex, caller, callee, {
     value: text === plain(name) ? name : text,
   })
   const own = new Set(caller.main.env?.map((one) => one.name))
@@ -64,7 +81,7 @@ function draftConnection(survey: AppIndex, caller: FileWorkload, callee: FileWor
   const edits = append([...caller.mainPath, 'env'], caller.main.env, ...added)
   const noun = `a connection from ${caller.name}`
   return {
-    ...editWorkload(survey, caller, { noun, edits }),
+    ...editWorkload(appIndex, caller, { noun, edits }),
     objects: object ? [object] : [],
     beginsWithFields: true,
     after: callee.index ?? caller.index,
@@ -73,27 +90,27 @@ function draftConnection(survey: AppIndex, caller: FileWorkload, callee: FileWor
 }
 
 /** Returns the workloads whose requests reach a workload, also through others. */
-function upstreamOf(survey: AppIndex, workload: FileWorkload): ReadonlySet<FileWorkload> {
+function upstreamOf(appIndex: AppIndex, workload: FileWorkload): ReadonlySet<FileWorkload> {
   const found = new Set([workload])
-  for (const one of found) for (const caller of survey.callersOf(one)) found.add(caller)
+  for (const one of found) for (const caller of appIndex.callersOf(one)) found.add(caller)
   return found
 }
 
-function refusalOf(survey: AppIndex, caller: FileWorkload, callee: FileWorkload): string | false {
-  if (survey.calls(caller, callee)) return 'It is connected already'
+function refusalOf(appIndex: AppIndex, caller: FileWorkload, callee: FileWorkload): string | false {
+  if (appIndex.calls(caller, callee)) return 'It is connected already'
   if (Object.keys(callee.selector).length === 0) return `Add an address to ${callee.name} first`
-  if (needsDatabase(survey, callee)) return `${callee.name} needs its database first`
-  const login = loginOf(survey, callee)
+  if (needsDatabase(appIndex, callee)) return `${callee.name} needs its database first`
+  const login = loginOf(appIndex, callee)
   if (callee.namespace !== caller.namespace && Object.values(login).some((one) => one?.valueFrom))
     return 'Its password is in another namespace'
   const app = webImageOf(caller.main)
   if (!app?.needs) return false
-  if (!needsDatabase(survey, caller)) return `${app.label} has its database already`
+  if (!needsDatabase(appIndex, caller)) return `${app.label} has its database already`
   if (!login.PASSWORD) return `${callee.name} sets no password`
   return !login.NAME && `${callee.name} sets no ${splitWords(callee.store?.login?.database)[0]}`
 }
 
-export function connections(survey: AppIndex, caller: FileWorkload): readonly AdditionEntry[] {
+export function connections(appIndex: AppIndex, caller: FileWorkload): readonly AdditionEntry[] {
   const common = { id: 'connection', term: 'env' }
   const none = (disabled: string) => [
     { ...common, label: 'A connection', disabled, draft: () => ({ summary: '' }) },
@@ -101,11 +118,11 @@ export function connections(survey: AppIndex, caller: FileWorkload): readonly Ad
   if (caller.store) return none('A database only answers calls')
   const app = webImageOf(caller.main)
   if (app && !app.needs && webServerOf(caller.main)) return none(`${app.names} calls no database`)
-  const callees = survey.workloads
+  const callees = appIndex.workloads
     .filter((one) => one !== caller && one.port && !one.isBatch)
     .filter(({ store }) => !app?.needs || store?.family === app.needs.database)
   if (callees.length === 0) return none(`Add ${app?.needs ? neededLabel(app) : 'a database'} first`)
-  const upstream = upstreamOf(survey, caller)
+  const upstream = upstreamOf(appIndex, caller)
   return callees.map((callee) => {
     const { name, namespace } = callee
     const variant = namespace === caller.namespace ? name : `${name}.${namespace}`
@@ -116,8 +133,8 @@ export function connections(survey: AppIndex, caller: FileWorkload): readonly Ad
       submenu: callees.length > 3 ? 'A connection' : undefined,
       disabled: upstream.has(callee)
         ? 'The calls would go in a circle'
-        : refusalOf(survey, caller, callee),
-      draft: () => draftConnection(survey, caller, callee),
+        : refusalOf(appIndex, caller, callee),
+      draft: () => draftConnection(appIndex, caller, callee),
     }
   })
 }

@@ -1,8 +1,8 @@
 // A second container, and an init container.
 import { containersOf } from '#engine/api/workloads/pod-containers'
-import { append, blank, type AdditionEntry, firstFree, noted } from '../draft'
+import type { AppIndex } from '../app-index'
+import { type AdditionEntry, append, firstFree, noted, tabStop } from '../draft'
 import { endless, shell } from '../images'
-import type { AppIndex } from '../survey'
 import type { FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 import { resourcesLike } from './resources'
@@ -19,7 +19,7 @@ function containerBeside({ spec, main }: FileWorkload, base: string, script: str
   const user = runAsNonRoot && !runAsUser ? { runAsUser: unprivilegedUser } : undefined
   const isRestricted = user || main.securityContext?.allowPrivilegeEscalation === false
   const securityContext = isRestricted ? { ...main.securityContext, ...user } : undefined
-  return { ...shell(blank(name), script), resources: resourcesLike(main), securityContext }
+  return { ...shell(tabStop(name), script), resources: resourcesLike(main), securityContext }
 }
 
 function secondContainer(workload: FileWorkload) {
@@ -40,14 +40,17 @@ function initContainer(workload: FileWorkload) {
   return append([...workload.specPath, 'initContainers'], workload.spec.initContainers, item)
 }
 
-export const containers = (survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] => [
+export const containers = (
+  appIndex: AppIndex,
+  workload: FileWorkload,
+): readonly AdditionEntry[] => [
   {
     id: 'sidecar',
     label: 'A second container',
     term: 'sidecar',
     submenu: 'More',
     draft: () =>
-      editWorkload(survey, workload, { noun: 'a container', edits: secondContainer(workload) }),
+      editWorkload(appIndex, workload, { noun: 'a container', edits: secondContainer(workload) }),
   },
   {
     id: 'init-container',
@@ -55,6 +58,9 @@ export const containers = (survey: AppIndex, workload: FileWorkload): readonly A
     term: 'init container',
     submenu: 'More',
     draft: () =>
-      editWorkload(survey, workload, { noun: 'an init container', edits: initContainer(workload) }),
+      editWorkload(appIndex, workload, {
+        noun: 'an init container',
+        edits: initContainer(workload),
+      }),
   },
 ]

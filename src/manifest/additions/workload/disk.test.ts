@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '#engine/api/generated/core-v1'
 import { withField } from '#engine/std/plain-object'
+import { AppIndex } from '../app-index'
 import { planOf } from '../draft'
-import { AppIndex } from '../survey'
 import { disk } from './disk'
 
 /** Returns the spec of a pod with one container, after it got a disk. */
@@ -11,8 +11,8 @@ function withDisk(container: object, rest: object = {}) {
   const spec = { containers: [{ name: 'db', ...container }], ...rest }
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec, status: {} } as Pod
   const app = { otherFiles: [], live: [], defaultNamespace: 'default', hasRemedies: true }
-  const survey = new AppIndex({ ...app, file: [pod] })
-  const entry = disk(survey, survey.workloads[0]!)
+  const appIndex = new AppIndex({ ...app, file: [pod] })
+  const entry = disk(appIndex, appIndex.workloads[0]!)
   expect(entry.disabled).toBe(false)
   const { fields } = planOf(entry.draft(), 1)
   return fields.reduce((all, { path, value }) => withField(all, path, value) as Pod, pod).spec

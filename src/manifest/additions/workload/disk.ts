@@ -11,10 +11,18 @@ import {
 } from '#engine/lab/calls/data-directory'
 import { type WebServer, webImageOf, webServerOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
+import type { AppIndex } from '../app-index'
 import { claim, claimSpec } from '../builders'
-import { append, blank, type DraftObject, type AdditionEntry, noted, type EditableText, unknown } from '../draft'
-import type { AppIndex } from '../survey'
-import { freeMount, type FileWorkload, withClaimTemplates } from '../workload'
+import {
+  type AdditionEntry,
+  append,
+  type DraftObject,
+  type EditableText,
+  noted,
+  tabStop,
+  unknown,
+} from '../draft'
+import { type FileWorkload, freeMount, withClaimTemplates } from '../workload'
 import { editWorkload, recreateStrategy } from './edit-workload'
 
 const bitnamiUser = 1001
@@ -74,7 +82,7 @@ export function mountDisk(workload: FileWorkload, claimName?: EditableText) {
     ? data.mount
     : mountsOf(withClaimTemplates(workload), main).find(({ volume }) => !volume)
   const free = freeMount(workload, 'data', '/data')
-  const name = old?.name ?? blank(free.name)
+  const name = old?.name ?? tabStop(free.name)
   const mountPath = old?.at ?? (data && mountPathFor(workload, data.path))
   const { subPath, edits = [] } =
     data && mountPath === data.path ? subfolderFor(workload, data.path) : {}
@@ -126,15 +134,15 @@ function writableByUser({ main, spec, specPath, store }: FileWorkload): readonly
 }
 
 /** Undefined if the default class will do, or if no class creates disks. */
-function classNameOf(survey: AppIndex): string | undefined {
-  const classes = survey.all<StorageClass>('StorageClass')
+function classNameOf(appIndex: AppIndex): string | undefined {
+  const classes = appIndex.all<StorageClass>('StorageClass')
   if (defaultClassOf(classes)) return undefined
   return classes.find(({ provisioner }) => provisioner !== noProvisioner)?.metadata.name
 }
 
-function draftDisk(survey: AppIndex, workload: FileWorkload): DraftObject {
+function draftDisk(appIndex: AppIndex, workload: FileWorkload): DraftObject {
   const { kind, name, namespace, object } = workload
-  const className = classNameOf(survey)
+  const className = classNameOf(appIndex)
   const others = [...onePodAtATime(workload), ...writableByUser(workload)]
   if (kind === 'StatefulSet') {
     const mount = mountDisk(workload)
@@ -145,15 +153,15 @@ function draftDisk(survey: AppIndex, workload: FileWorkload): DraftObject {
       noted('Each pod gets a disk of its own', template),
     )
     const edits = [...others, ...mount.edits, ...templates]
-    return editWorkload(survey, workload, { noun: 'a disk', edits })
+    return editWorkload(appIndex, workload, { noun: 'a disk', edits })
   }
-  const metadata = survey.metadata(`${name}-data`, ['PersistentVolumeClaim'], namespace)
+  const metadata = appIndex.metadata(`${name}-data`, ['PersistentVolumeClaim'], namespace)
   const needed = [noted('Asks for a disk that outlives the pod', claim(metadata, className))]
   const edits = [...others, ...mountDisk(workload, metadata.name).edits]
-  return editWorkload(survey, workload, { noun: 'a disk', edits, needed })
+  return editWorkload(appIndex, workload, { noun: 'a disk', edits, needed })
 }
 
-function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
+function refusalOf(appIndex: AppIndex, workload: FileWorkload): string | false {
   const { kind, object, store } = workload
   const data = dataOf(workload)
   const hasOther =
@@ -163,18 +171,18 @@ function refusalOf(survey: AppIndex, workload: FileWorkload): string | false {
   const volume = data?.mount?.volume
   if (hasOther || (volume && !volume.emptyDir)) return 'It has a disk already'
   if (kind === 'StatefulSet') return false
-  if (kind === 'DaemonSet' || survey.referrers('HorizontalPodAutoscaler', object).length > 0)
+  if (kind === 'DaemonSet' || appIndex.referrers('HorizontalPodAutoscaler', object).length > 0)
     return "Pods on different nodes can't share a disk"
   const job = kind === 'CronJob' ? (object as CronJob).spec.jobTemplate : (object as Job)
   const count = (object as Deployment).spec.replicas ?? job.spec?.parallelism ?? 1
   return count > 1 && `${count} pods on different nodes can't share a disk`
 }
 
-export const disk = (survey: AppIndex, workload: FileWorkload): AdditionEntry => ({
+export const disk = (appIndex: AppIndex, workload: FileWorkload): AdditionEntry => ({
   id: 'disk',
   label: 'A disk',
   term: 'PersistentVolumeClaim',
   kinds: ['PersistentVolumeClaim'],
-  disabled: refusalOf(survey, workload),
-  draft: () => draftDisk(survey, workload),
+  disabled: refusalOf(appIndex, workload),
+  draft: () => draftDisk(appIndex, workload),
 })

@@ -6,9 +6,9 @@ import { dataDirectoryOf } from '#engine/lab/calls/data-directory'
 import { variablesOf } from '#engine/lab/calls/settings'
 import { webImageOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
+import type { AppIndex } from '../app-index'
 import { type DraftObject, firstFree, noted } from '../draft'
 import { databaseWarning } from '../images'
-import type { AppIndex } from '../survey'
 import { type FileWorkload, withClaimTemplates, workloadOf } from '../workload'
 
 interface WorkloadDraft extends Pick<DraftObject, 'warnings'> {
@@ -22,17 +22,17 @@ interface WorkloadDraft extends Pick<DraftObject, 'warnings'> {
 }
 
 /** Returns a warning for a web app that needs a database, and names none. */
-export function needsDatabase(survey: AppIndex, workload: FileWorkload): string | false {
+export function needsDatabase(appIndex: AppIndex, workload: FileWorkload): string | false {
   const app = webImageOf(workload.main)
   if (!app?.needs) return false
-  const hasHost = variablesOf(survey.callerOf(workload)).has(`${app.needs.prefix}_HOST`)
+  const hasHost = variablesOf(appIndex.callerOf(workload)).has(`${app.needs.prefix}_HOST`)
   return !hasHost && databaseWarning(app)
 }
 
 /** Returns the reason why no object can select only this workload's pods. False if one can. */
-export function sharedLabels(survey: AppIndex, workload: FileWorkload): string | false {
+export function sharedLabels(appIndex: AppIndex, workload: FileWorkload): string | false {
   const { kind, name, namespace, selector } = workload
-  const other = survey.workloads.find(
+  const other = appIndex.workloads.find(
     (one) =>
       one.namespace === namespace &&
       (one.kind !== kind || one.name !== name) &&
@@ -43,9 +43,9 @@ export function sharedLabels(survey: AppIndex, workload: FileWorkload): string |
 }
 
 /** Whether a workload's pods have a claim that only one node at a time can use. */
-export function hasExclusiveClaim(survey: AppIndex, { spec, namespace }: FileWorkload): boolean {
+export function hasExclusiveClaim(appIndex: AppIndex, { spec, namespace }: FileWorkload): boolean {
   const isShared = (name: string) =>
-    survey
+    appIndex
       .find<PersistentVolumeClaim>('PersistentVolumeClaim', name, namespace)
       ?.spec?.accessModes?.some((mode) => mode.endsWith('Many'))
   const claims = (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])
@@ -66,17 +66,17 @@ const changesPods = ({ templatePath }: FileWorkload, edits: readonly FieldEdit[]
  * A rolling update hangs if its new pod lands on another node than the old pod with the disk. A strategy
  * that the user wrote stays, and so does the default for several pods, which `Recreate` would all stop.
  */
-function rolloutEdits(survey: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
+function rolloutEdits(appIndex: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
   const { strategy, replicas = 1 } = (workload.object as Deployment).spec
   if (strategy || replicas > 1) return []
-  const startsRollout = survey.live(workload.object) && changesPods(workload, edits)
+  const startsRollout = appIndex.live(workload.object) && changesPods(workload, edits)
   const setsStrategy = edits.some(({ path }) => path[1] === 'strategy')
-  const mayHang = startsRollout && !setsStrategy && hasExclusiveClaim(survey, workload)
+  const mayHang = startsRollout && !setsStrategy && hasExclusiveClaim(appIndex, workload)
   return mayHang ? recreateStrategy(workload) : []
 }
 
-function restartWarnings(survey: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
-  const live = workloadOf(survey.live(workload.object) ?? { metadata: { name: '' } })
+function restartWarnings(appIndex: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
+  const live = workloadOf(appIndex.live(workload.object) ?? { metadata: { name: '' } })
   const { kind, name } = workload
   if (!live || !(changesPods(workload, edits) || (kind === 'Job' && edits.length > 0))) return []
   const addsClaim = edits.some(({ path }) => path[1] === 'volumeClaimTemplates')
@@ -90,25 +90,31 @@ function restartWarnings(survey: AppIndex, workload: FileWorkload, edits: readon
   ]
 }
 
-export function editWorkload(survey: AppIndex, workload: FileWorkload, draft: WorkloadDraft): DraftObject {
+export function editWorkload(
+  appIndex: AppIndex,
+  workload: FileWorkload,
+  draft: WorkloadDraft,
+): DraftObject {
   const { noun, edits = [], needed, following = [], warnings = [] } = draft
   const { name, index = 0 } = workload
   return {
-    fields: [...edits, ...rolloutEdits(survey, workload, edits)].map((edit) => ({
+    fields: [...edits, ...rolloutEdits(appIndex, workload, edits)].map((edit) => ({
       ...edit,
       object: index,
     })),
     objects: needed ?? following,
     after: needed ? index - 1 : index,
     summary: `${noun} to ${name}`,
-    warnings: [...restartWarnings(survey, workload, edits), ...warnings],
+    warnings: [...restartWarnings(appIndex, workload, edits), ...warnings],
   }
 }
 
 /** Returns the labels that select a workload's pods, with the edit that gives them one if they have none. */
-export function labelPods(survey: AppIndex, { name, selector, templatePath }: FileWorkload) {
+export function labelPods(appIndex: AppIndex, { name, selector, templatePath }: FileWorkload) {
   if (Object.keys(selector).length > 0) return { selector, edits: [] }
-  const app = firstFree(name, (free) => survey.workloads.some(({ labels }) => labels.app === free))
+  const app = firstFree(name, (free) =>
+    appIndex.workloads.some(({ labels }) => labels.app === free),
+  )
   const value = noted('Other objects find the pod by this label', { app })
   return { selector: { app }, edits: [{ path: [...templatePath, 'metadata', 'labels'], value }] }
 }

@@ -1,8 +1,8 @@
 import { isWithin } from '#engine/lab/calls/data-directory'
 import { webServerOf } from '#engine/lab/calls/web-servers'
+import type { AppIndex } from '../app-index'
 import { portCheck } from '../builders'
-import { blank, type AdditionEntry, noted } from '../draft'
-import type { AppIndex } from '../survey'
+import { type AdditionEntry, noted, tabStop } from '../draft'
 import type { FileWorkload } from '../workload'
 import { diskPathOf } from './disk'
 import { editWorkload } from './edit-workload'
@@ -34,13 +34,16 @@ function servesOwnPage({ main, port }: FileWorkload): boolean {
 }
 
 function probeOf(workload: FileWorkload, field: (typeof probes)[number]['field']): object {
-  if (servesOwnPage(workload)) return { httpGet: { path: blank('/'), port: workload.port } }
+  if (servesOwnPage(workload)) return { httpGet: { path: tabStop('/'), port: workload.port } }
   const mustWait = field === 'livenessProbe' && !workload.main.startupProbe
-  const initialDelaySeconds = mustWait ? noted('Gives it time to start', blank(60)) : undefined
+  const initialDelaySeconds = mustWait ? noted('Gives it time to start', tabStop(60)) : undefined
   return { ...portCheck(workload.port), initialDelaySeconds }
 }
 
-export const healthChecks = (survey: AppIndex, workload: FileWorkload): readonly AdditionEntry[] =>
+export const healthChecks = (
+  appIndex: AppIndex,
+  workload: FileWorkload,
+): readonly AdditionEntry[] =>
   probes.map(({ id, field, label, note }) => ({
     id,
     label,
@@ -52,6 +55,6 @@ export const healthChecks = (survey: AppIndex, workload: FileWorkload): readonly
     draft() {
       const value = noted(note, probeOf(workload, field))
       const edits = [{ path: [...workload.mainPath, field], value }]
-      return editWorkload(survey, workload, { noun: `a ${id} probe`, edits })
+      return editWorkload(appIndex, workload, { noun: `a ${id} probe`, edits })
     },
   }))

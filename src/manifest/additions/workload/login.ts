@@ -2,7 +2,7 @@
 import type { EnvVar } from '#engine/api/generated/core-v1'
 import { splitWords } from '#engine/lab/calls/products'
 import { variablesOf } from '#engine/lab/calls/settings'
-import type { AppIndex } from '../survey'
+import type { AppIndex } from '../app-index'
 import type { FileWorkload } from '../workload'
 
 /** A variable without its name. */
@@ -15,10 +15,10 @@ export interface DatabaseLogin {
   readonly NAME?: EnvValue | undefined
 }
 
-export function loginOf(survey: AppIndex, database: FileWorkload): DatabaseLogin {
+export function loginOf(appIndex: AppIndex, database: FileWorkload): DatabaseLogin {
   const { login } = database.store ?? {}
   if (!login) return {}
-  const variables = variablesOf(survey.callerOf(database))
+  const variables = variablesOf(appIndex.callerOf(database))
   const readOne = (name: string): EnvValue | undefined => {
     const { value, valueFrom } = database.main.env?.findLast((one) => one.name === name) ?? {}
     if (valueFrom) return { valueFrom }

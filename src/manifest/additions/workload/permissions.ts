@@ -1,13 +1,13 @@
+import type { AppIndex } from '../app-index'
 import { object } from '../builders'
-import { blank, type AdditionEntry, noted } from '../draft'
-import type { AppIndex } from '../survey'
+import { type AdditionEntry, noted, tabStop } from '../draft'
 import type { FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 
 const apiGroup = 'rbac.authorization.k8s.io'
 const kinds = ['ServiceAccount', 'Role', 'RoleBinding']
 
-export function permissions(survey: AppIndex, workload: FileWorkload): AdditionEntry {
+export function permissions(appIndex: AppIndex, workload: FileWorkload): AdditionEntry {
   const { name, namespace, spec, specPath } = workload
   const account = spec.serviceAccountName || spec.serviceAccount || 'default'
   return {
@@ -18,15 +18,15 @@ export function permissions(survey: AppIndex, workload: FileWorkload): AdditionE
     submenu: 'More',
     disabled: account !== 'default' && `It has the ServiceAccount ${account}`,
     draft() {
-      const user = survey.metadata(name, ['ServiceAccount'], namespace)
-      const role = survey.metadata(`${name}-reader`, ['Role', 'RoleBinding'], namespace)
-      const rules = [{ apiGroups: [''], resources: [blank('pods')], verbs: ['get', 'list'] }]
+      const user = appIndex.metadata(name, ['ServiceAccount'], namespace)
+      const role = appIndex.metadata(`${name}-reader`, ['Role', 'RoleBinding'], namespace)
+      const rules = [{ apiGroups: [''], resources: [tabStop('pods')], verbs: ['get', 'list'] }]
       const binding = object(`${apiGroup}/v1`, 'RoleBinding', role, {
         subjects: [{ kind: 'ServiceAccount', ...user }],
         roleRef: { apiGroup, kind: 'Role', name: role.name },
       })
       const value = noted('The pod calls the API as this account', user.name)
-      return editWorkload(survey, workload, {
+      return editWorkload(appIndex, workload, {
         noun: 'permissions',
         edits: [{ path: [...specPath, 'serviceAccountName'], value }],
         needed: [

@@ -4,8 +4,8 @@ import { isStandIn } from '#engine/lab/calls/stand-in-images'
 import { findServer } from '#engine/lab/calls/store-products'
 import { webServerOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
-import { blank, type AdditionEntry, noted } from '../draft'
-import type { AppIndex } from '../survey'
+import type { AppIndex } from '../app-index'
+import { type AdditionEntry, noted, tabStop } from '../draft'
 import type { FileWorkload } from '../workload'
 import { editWorkload } from './edit-workload'
 
@@ -41,7 +41,7 @@ function missingValues(container: Container, side: Side, names: readonly Resourc
     .filter((name) => !limits[name] && (side === 'limits' || !requests[name]))
     .map((name) => {
       const value = isAbove(requests[name], usual[name]) ? `${requests[name]}` : usual[name]
-      return [name, blank(value)] as const
+      return [name, tabStop(value)] as const
     })
 }
 
@@ -73,7 +73,7 @@ export function resourcesLike({ resources = {} }: Container): object | undefined
     : undefined
 }
 
-export function resources(survey: AppIndex, workload: FileWorkload): AdditionEntry {
+export function resources(appIndex: AppIndex, workload: FileWorkload): AdditionEntry {
   const edits = (['requests', 'limits'] as const).flatMap((side) =>
     fillResources(workload, side, ['cpu', 'memory']),
   )
@@ -82,6 +82,6 @@ export function resources(survey: AppIndex, workload: FileWorkload): AdditionEnt
     label: 'CPU and memory',
     term: 'resources',
     disabled: edits.length === 0 && 'It has them already',
-    draft: () => editWorkload(survey, workload, { noun: 'requests and limits', edits }),
+    draft: () => editWorkload(appIndex, workload, { noun: 'requests and limits', edits }),
   }
 }

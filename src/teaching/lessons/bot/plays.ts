@@ -119,7 +119,7 @@ function timeStep(clock: LearnerClock, step: Step): () => number {
   let doneMs: number | undefined
   clock.follow((status) => {
     if (status.doneAt !== undefined) doneMs ??= clock.wallMs
-    return { holdsBeats: true, ...pacingOf(step, status, { isBusy: false }) }
+    return { holdsAutoPauses: true, ...pacingOf(step, status, { isBusy: false }) }
   })
   return () => {
     clock.follow(undefined)

@@ -127,7 +127,11 @@ export function checkMistakeMoves({ message, moves }: Mistake): readonly Problem
 }
 
 /** Rule 4: each mistake shows its message and doesn't finish the step. */
-export function checkMistake(step: Step, mistake: Mistake, attempt: StepAttempt): readonly Problem[] {
+export function checkMistake(
+  step: Step,
+  mistake: Mistake,
+  attempt: StepAttempt,
+): readonly Problem[] {
   const { status } = attempt
   const index = step.mistakes.indexOf(mistake)
   const { line } = mistake.message

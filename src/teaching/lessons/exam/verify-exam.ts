@@ -2,7 +2,7 @@
 import type { LabCommand } from '#engine/lab/commands/commands'
 import { durationText } from '#engine/lab/explanations/words'
 import type { StepStatus, TaskResult } from '#engine/lab/lessons/lesson-step'
-import { type RunInput, isSpeed, type RecordedRun, stepBegunBy } from '#engine/lab/runs/run'
+import { isSpeed, type RecordedRun, type RunInput, stepBegunBy } from '#engine/lab/runs/run'
 import { type Micros, minutes } from '#engine/sim/time'
 import { finishExam } from '../play/exam'
 import type { SittingReport } from '../results/result-file'

@@ -4,7 +4,7 @@ import type { Code, Nodes, PhrasingContent, Root, RootContent } from 'mdast'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table'
 import { gfmTable } from 'micromark-extension-gfm-table'
-import type { TextBlock, Inline, Problem, Text } from './lesson'
+import type { Inline, Problem, Text, TextBlock } from './lesson'
 import { fileNameLengthMax } from './limits'
 import { splitCommands } from './script'
 

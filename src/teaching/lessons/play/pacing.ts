@@ -20,7 +20,7 @@ export function pacingOf(
   step: Step,
   status: StepStatus,
   { isBusy, hasScriptsLeft }: Learner,
-): Omit<AutoOptions, 'holdsBeats'> {
+): Omit<AutoOptions, 'holdsAutoPauses'> {
   const awaitsLearner =
     hasScriptsLeft || awaitsCommand(step, status) || status.mistakes.some(({ holds }) => holds)
   return { isInLesson: true, skipsWaits: isBusy ? 'onRequest' : 'always', awaitsLearner }

@@ -11,7 +11,7 @@ import { celString } from './cel-text'
 import { proposeGoals } from './goals'
 import { guardGoals } from './guard-goals'
 import { journalEntries, quoteCommand } from './journal-commands'
-import { type Goal, type StepBoundary, presetOf, type RecordedState } from './recording'
+import { type Goal, presetOf, type RecordedState, type StepBoundary } from './recording'
 import { type DraftMove, type RecordedScript, scriptsOf, settleCommand } from './scripts'
 
 export interface DraftStep extends RecordedScript {
@@ -25,7 +25,10 @@ export interface LessonDraft extends Pick<Start, 'preset' | 'hasCalls'> {
 }
 
 /** The run's spec must be a preset's. A step in which nothing happened is left out. */
-export async function draftLesson(lab: LabChannel, marks: readonly StepBoundary[]): Promise<LessonDraft> {
+export async function draftLesson(
+  lab: LabChannel,
+  marks: readonly StepBoundary[],
+): Promise<LessonDraft> {
   const { spec, inputs } = await lab.run()
   const typed = await lab.inspect({ kind: 'recording' })
   const entries = journalEntries(inputs, typed?.kind === 'recording' ? typed.commands : [])
@@ -52,7 +55,11 @@ export async function draftLesson(lab: LabChannel, marks: readonly StepBoundary[
 }
 
 /** A file may be older than the changes of earlier steps, so a step that applies one must keep them. */
-function guardEarlierSteps(step: DraftStep, earlier: readonly StepBoundary[], end: StepBoundary): DraftStep {
+function guardEarlierSteps(
+  step: DraftStep,
+  earlier: readonly StepBoundary[],
+  end: StepBoundary,
+): DraftStep {
   if (!step.moves.some((move) => typeof move === 'string' && /\b(apply|replace) /.test(move)))
     return step
   const shared = (goals: readonly Goal[], others: readonly Goal[]) =>

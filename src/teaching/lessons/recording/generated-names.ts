@@ -1,7 +1,7 @@
 // Replaces generated values in commands, such as pod names, with kubectl look-ups that work in any cluster.
 import type { Service } from '#engine/api/generated/core-v1'
 import type { KubeObject } from '#engine/api/object'
-import type { PodSummary, Snapshot } from './recording'
+import type { PodSummary, RecordedState } from './recording'
 
 const randomSuffix = /(-[bcdfghjklmnpqrstvwxz2456789]{6,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/
 const generatedLabel =
@@ -52,7 +52,7 @@ export class GeneratedNames {
   readonly #pods: readonly PodSummary[]
   readonly #services: ReadonlyMap<string, string>
 
-  constructor(snapshots: readonly Snapshot[], atStart: Snapshot | undefined) {
+  constructor(snapshots: readonly RecordedState[], atStart: RecordedState | undefined) {
     const all = atStart ? [atStart, ...snapshots] : snapshots
     const services = all.flatMap(({ objects }) => objects).filter(({ kind }) => kind === 'Service')
     this.#podsAtStart = atStart?.pods ?? []

@@ -188,7 +188,8 @@ function statusFacts(object: KubeObject): readonly Fact[] {
   } = object
   const get = `get(${celString(argsOf(object))})`
   const own = (snapshot: RecordedState) => find(snapshot, idOf(object)) as Node | undefined
-  const status = (snapshot: RecordedState, field: string) => fieldAt(own(snapshot), `status.${field}`)
+  const status = (snapshot: RecordedState, field: string) =>
+    fieldAt(own(snapshot), `status.${field}`)
   const ready = `${get}.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')`
   if (kind === 'Pod') return [[`Pod ${name} is ready`, ready, (now) => isReady(own(now))]]
   if (kind === 'Job')
@@ -260,7 +261,8 @@ function podFacts(
   // A machine's fault, restart or drain hits other pods in another cluster.
   const isUsable = (id: string | undefined) => (snapshot: RecordedState) => {
     const node = find(snapshot, `Node/${id}`) as Node | undefined
-    const since = ({ machines }: RecordedState) => machines.find((machine) => machine.id === id)?.since
+    const since = ({ machines }: RecordedState) =>
+      machines.find((machine) => machine.id === id)?.since
     return isReady(node) && !node?.spec.unschedulable && since(snapshot) === since(before)
   }
   const isUndisturbed = podsIn(before).every(({ node }) => [before, after].every(isUsable(node)))

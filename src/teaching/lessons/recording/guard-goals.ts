@@ -82,7 +82,10 @@ function settingsGoal(object: KubeObject, { before, after }: Difference): Goal[]
   return [{ sentence, check, unchecked: 'labels, or added ports, variables, probes and resources' }]
 }
 
-function countGoal({ kind = '', metadata: { namespace } }: KubeObject, after: RecordedState): Goal[] {
+function countGoal(
+  { kind = '', metadata: { namespace } }: KubeObject,
+  after: RecordedState,
+): Goal[] {
   if (!additiveKind.test(kind)) return []
   const all = after.objects.filter(
     (one) => one.kind === kind && one.metadata.namespace === namespace,

@@ -1,5 +1,5 @@
 // Writes a draft as an ordinary lesson file. Comments mark the places for the teacher's text.
-import type { LessonDraft, DraftStep } from './draft'
+import type { DraftStep, LessonDraft } from './draft'
 import type { Goal } from './recording'
 import type { DraftMove } from './scripts'
 

@@ -9,13 +9,13 @@ import type { Lesson } from '../format/lesson'
 import { revisionOf } from '../format/revision'
 import { firstVariant } from '../format/variant-number'
 import { formatCsv } from './csv'
-import { parseResult, type LessonResult } from './result-file'
+import { type LessonResult, parseResult } from './result-file'
 import type { Verifier } from './verifier'
 import {
   type CheckedRun,
   type ResultRejection,
-  stepsEarnedIn,
   type ResultVerdict,
+  stepsEarnedIn,
   verifyResult,
 } from './verify'
 import { isEarned, type VerifiedRun, type VerifiedStep } from './verify-run'

@@ -1,6 +1,6 @@
 // Reads from a run's inputs which steps it begins, and whether it begins as its lesson does.
 
-import { type RunInput, isSpeed, type RecordedRun, stepBegunBy } from '#engine/lab/runs/run'
+import { isSpeed, type RecordedRun, type RunInput, stepBegunBy } from '#engine/lab/runs/run'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { Lesson } from '../format/lesson'
 import { checksAt } from '../play/exam'

@@ -54,7 +54,10 @@ const runsPerStepMax = 4
 const reasonLengthMax = 500
 
 /** Rejects only if the verifier is cancelled. */
-export async function verifyResult(result: LessonResult, verifier: Verifier): Promise<ResultVerdict> {
+export async function verifyResult(
+  result: LessonResult,
+  verifier: Verifier,
+): Promise<ResultVerdict> {
   const reject = (reason: string): ResultVerdict => ({ runs: [], rejection: { reason } })
   const runsMax = runsPerStepMax * verifier.lesson.steps.length
   if (result.runs.length === 0) return reject('The result has no run.')

@@ -2,7 +2,7 @@
 
 import type { Term } from '../terms/term'
 import { termFinder } from './asked-term'
-import { type SearchMatch, Ranker } from './ranker'
+import { Ranker, type SearchMatch } from './ranker'
 import { type Answer, keywordsIn, type SearchIndexFile } from './search-index'
 import { Vocabulary } from './vocabulary'
 

@@ -26,7 +26,10 @@ const yamlLines = (value: unknown) =>
   stringify(value, { version: '1.1', nullStr: '' }).trimEnd().split('\n')
 
 /** Shows only the changed fields, so that it is short, and has none of the manifest's passwords. */
-export function diffOf(changes: readonly ManifestChange[], workload: TestedWorkload): readonly Line[] {
+export function diffOf(
+  changes: readonly ManifestChange[],
+  workload: TestedWorkload,
+): readonly Line[] {
   const as = (kind: Line['kind'], texts: readonly string[]) => texts.map((text) => ({ kind, text }))
   const linesOf = (one: KubeObject, other: KubeObject) => yamlLines(excerpt(one, other) ?? {})
   return applyChanges(changes, workload).flatMap(({ manifest: { object }, after, added }) => {

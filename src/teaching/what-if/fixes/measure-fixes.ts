@@ -5,16 +5,16 @@ import { createLine, kubectl } from '#engine/import-export/remedies/obstacle'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { formatCommandLine } from '#engine/std/command-line'
 import { measureRow } from '../measure-row'
-import { type TrialPool, TrialError } from '../pool'
+import { TrialError, type TrialPool } from '../pool'
 import type {
-  ManifestChange,
   ChangeKind,
   ExperimentKind,
   Finding,
-  TrialMeasurement,
-  VisitOutcome,
+  ManifestChange,
   Report,
   TestedWorkload,
+  TrialMeasurement,
+  VisitOutcome,
   WeakSpot,
 } from '../report'
 import type { Survey } from '../trial'
@@ -169,7 +169,10 @@ async function measureTogether(
 }
 
 /** Returns commands that apply changed manifests as the user's kubectl or Helm will, and wait. */
-function linesOf(changes: readonly ManifestChange[], workloads: readonly TestedWorkload[]): string[] {
+function linesOf(
+  changes: readonly ManifestChange[],
+  workloads: readonly TestedWorkload[],
+): string[] {
   const updates: string[] = []
   const waits = changes.some(({ kind }) => kind === 'min replicas')
     ? [`sleep ${autoscalerSeconds}`]

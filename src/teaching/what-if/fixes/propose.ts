@@ -4,7 +4,7 @@ import type { PodSpec } from '#engine/api/generated/core-v1'
 import { dataDirectoryOf, isDataStore } from '#engine/lab/calls/data-directory'
 import { shortRepository } from '#engine/lab/calls/repository-patterns'
 import type { DataStore } from '../databases'
-import type { ManifestChange, ChangeKind, Flaw, Report, TestedWorkload, WeakSpot } from '../report'
+import type { ChangeKind, Flaw, ManifestChange, Report, TestedWorkload, WeakSpot } from '../report'
 import { findDataOnEmptyDir } from '../trials/data/empty-dir'
 import { containerAt } from './changes'
 
@@ -55,7 +55,10 @@ export function keepsState(workload: TestedWorkload): boolean {
 }
 
 /** Says what a workload needs instead of more replicas. Undefined if more replicas are possible. */
-function insteadOfReplicas(workload: TestedWorkload, store: DataStore | undefined): string | undefined {
+function insteadOfReplicas(
+  workload: TestedWorkload,
+  store: DataStore | undefined,
+): string | undefined {
   const { kind, services, pods } = workload
   if (store && kind === 'StatefulSet')
     return 'To stay up, it needs replication. More replicas give that only if it is configured as a cluster, as some charts and operators do.'

@@ -8,9 +8,9 @@ import {
   type FindingEvidence,
   type Fix,
   labelOf,
-  type TrialMeasurement,
   nameOf,
   type Report,
+  type TrialMeasurement,
   type WeakSpot,
 } from '../report'
 import {
@@ -100,7 +100,10 @@ export function spotText(spot: WeakSpot, report: Report) {
 }
 
 /** Says what an experiment measured, in sentences. */
-export function outcomeText({ experiment, outcome }: TrialMeasurement, sentencesMax?: number): string {
+export function outcomeText(
+  { experiment, outcome }: TrialMeasurement,
+  sentencesMax?: number,
+): string {
   const { failed, slow, outageSeconds, servicesDown, lostData, unreadData } = outcome
   const down = Object.entries(servicesDown).map(
     ([key, count]) => `${splitKey(key).name} for ${lengthText(count)}`,

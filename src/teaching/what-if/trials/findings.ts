@@ -10,9 +10,9 @@ import {
   type Finding,
   type Flaw,
   nameOf,
-  type VisitOutcome,
   recoverySeconds,
   type TestedWorkload,
+  type VisitOutcome,
 } from '../report'
 import { flawsText } from '../text/flaws'
 import { commonText, diagnosisText, downText, guessesOf, startText, stopText } from './cause-text'

@@ -7,9 +7,9 @@ import { baseName, isYamlOrJson } from '#engine/import-export/app/paths'
 import { findObstacles } from '#engine/import-export/remedies/find-obstacles'
 import { FixAll, pollMicros } from '#engine/import-export/remedies/fix-all'
 import {
-  IndexedApp,
   type AppState,
   hasCrashed,
+  IndexedApp,
   type LastApply,
 } from '#engine/import-export/remedies/obstacle'
 import { inactiveObstacles } from '#engine/import-export/remedies/placeholders'

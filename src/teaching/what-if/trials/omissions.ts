@@ -81,7 +81,11 @@ export function findOmissions(
   const manual = tested.filter(
     ({ object }) => (object as DaemonSet | undefined)?.spec.updateStrategy?.type === 'OnDelete',
   )
-  const app = new IndexedApp({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
+  const app = new IndexedApp({
+    spec: cluster.spec,
+    objects: cluster.objects(),
+    crashLog: () => undefined,
+  })
   const hosts = outsideHosts(app)
   return [
     machinesOffText(cluster),

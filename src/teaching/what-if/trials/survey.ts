@@ -192,7 +192,11 @@ async function explainFailure(
   const { traffic: [stream] = [] } = await lab.state()
   const { hops = [], mend, error } = stream?.lastFailure?.response ?? failure ?? {}
   const hop = brokenHopOf(hops)
-  const app = new IndexedApp({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
+  const app = new IndexedApp({
+    spec: cluster.spec,
+    objects: cluster.objects(),
+    crashLog: () => undefined,
+  })
   const waiting = new Map(app.waitingPods().map((pod) => [workloadIdOf(pod), pod]))
   const names = new Set(new AppObjects(cluster.objects()).appPods().map(workloadIdOf).map(nameOf))
   const call = hop && hopsOfCall(hops, hops.indexOf(hop)).find((one) => one.type === 'call')

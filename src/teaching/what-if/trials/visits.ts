@@ -7,7 +7,13 @@ import {
 } from '#engine/lab/commands/commands'
 import { type Micros, seconds } from '#engine/sim/time'
 import { groupBy } from '#engine/std/group-by'
-import { barSeconds, type VisitOutcome, recoverySeconds, type VisitTarget, visitsPerSecond } from '../report'
+import {
+  barSeconds,
+  recoverySeconds,
+  type VisitOutcome,
+  type VisitTarget,
+  visitsPerSecond,
+} from '../report'
 
 export const startVisitors = (visit: VisitTarget, perSecond = visitsPerSecond): LabCommand => ({
   type: 'startTraffic',

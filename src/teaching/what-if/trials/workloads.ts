@@ -19,7 +19,7 @@ import type { UserObject } from '#engine/lab/runs/user-objects'
 import { callsAround, type Hop } from '#engine/lab/traffic/hops'
 import type { RequestCount } from '#engine/lab/traffic/requests'
 import { groupBy } from '#engine/std/group-by'
-import { type ReportManifest, nameOf, type TestedWorkload, type WorkloadId } from '../report'
+import { nameOf, type ReportManifest, type TestedWorkload, type WorkloadId } from '../report'
 import { type AppObjects, workloadIdOf } from './app-objects'
 
 interface Traffic {

@@ -1,7 +1,7 @@
 // Turns the played pages into the report, with a conclusion for each.
 import { distinctGaps } from '#engine/lab/inspections/gaps'
 import type { GapEntry } from '#engine/sim/gap-record'
-import type { WorkshopCommand, Unread, Workshop, WorkshopPage } from '../format/workshop'
+import type { Unread, Workshop, WorkshopCommand, WorkshopPage } from '../format/workshop'
 import { concludeFromGaps, type LedgerStep, reportOf } from './ledger'
 import { reasonOf } from './reasons'
 import {

@@ -11,9 +11,9 @@ import { type ParsedPage, parsePage } from '../format/parse-page'
 import { workshopSpec } from '../format/read-workshop'
 import {
   type Block,
-  type WorkshopCommand,
   commandsOf,
   type Workshop,
+  type WorkshopCommand,
   type WorkshopPage,
 } from '../format/workshop'
 import { install, prepareDirectory, saveCommand } from '../play/install'
@@ -30,7 +30,8 @@ import { UnservedObjects } from './unserved'
 
 const endlessScript = `It didn't end within ${lineMinutesMax} minutes of the cluster's time, so the check went on. It may wait for something that doesn't come.`
 
-const onlyReads = ({ text }: WorkshopCommand): boolean => /^(kubectl|k) (get|describe|logs) /.test(text)
+const onlyReads = ({ text }: WorkshopCommand): boolean =>
+  /^(kubectl|k) (get|describe|logs) /.test(text)
 
 /** Whether a checked step means a manifest to be applied, although none of its commands does so. */
 function isSolution({ file, text, isInDetails }: Block, blocks: readonly Block[]): boolean {
@@ -282,7 +283,10 @@ class Check {
   }
 
   /** Saves a block whose name the text gives, or that is a solution. Returns the command that applies a solution. */
-  async #save({ file, text, line }: Block, isApplied: boolean): Promise<readonly WorkshopCommand[]> {
+  async #save(
+    { file, text, line }: Block,
+    isApplied: boolean,
+  ): Promise<readonly WorkshopCommand[]> {
     // The student saves and applies such a block, so it explains a later lack of its objects.
     if (file?.origin === 'template' || (file?.origin === 'made-up' && !isApplied)) {
       const finding = { verdict: 'needs-input', gaps: [], conclusion: 'look-at-it' } as const

@@ -33,7 +33,10 @@ const otherInstaller = /^(brew|choco|scoop|snap|winget)$/
 export const isObstacle = ({ handling, name, isDisplayOnly }: Gap): boolean =>
   handling === 'refused' && !isDisplayOnly && !otherInstaller.test(name)
 
-export function judge(outcome: TypedOutcome, { command, skippedUrls }: JudgeOptions): WorkshopFinding {
+export function judge(
+  outcome: TypedOutcome,
+  { command, skippedUrls }: JudgeOptions,
+): WorkshopFinding {
   const { code, output, gaps, action, opensEditor, question } = outcome
   const answer = code === 1 && command ? describeAnswer(command, plainOutput(output)) : undefined
   const hasFailed = code !== undefined && code !== 0 && !answer
@@ -161,7 +164,11 @@ const quotedWordsMin = 4
 const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
 
 /** A failure is intended if the following text quotes its error, apart from the command's own words. */
-export function judgeIntent(finding: WorkshopFinding, command: string, followingText: string): WorkshopFinding {
+export function judgeIntent(
+  finding: WorkshopFinding,
+  command: string,
+  followingText: string,
+): WorkshopFinding {
   if (finding.verdict !== 'failed') return finding
   const supplied = new Set(wordsOf(command))
   const ownWordsOf = (text: string) => wordsOf(text).filter((word) => !supplied.has(word))

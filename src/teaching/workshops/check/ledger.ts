@@ -2,8 +2,8 @@
 import { distinctGaps } from '#engine/lab/inspections/gaps'
 import type { GapEntry } from '#engine/sim/gap-record'
 import { type EarlierStep, findCause } from './evidence'
-import { type WorkshopFinding, isObstacle, type ReachedGap } from './judge'
-import { type Conclusion, type Judgment, type CheckedStep, worstConclusion } from './report'
+import { isObstacle, type ReachedGap, type WorkshopFinding } from './judge'
+import { type CheckedStep, type Conclusion, type Judgment, worstConclusion } from './report'
 
 export interface LedgerStep extends EarlierStep {
   readonly mayFollowFrom?: string

@@ -1,5 +1,5 @@
 // Says where a teacher should look first on a page that doesn't simply work, and why.
-import type { CheckReport, CommandReport, Conclusion, PageReport, CheckedScript } from './report'
+import type { CheckedScript, CheckReport, CommandReport, Conclusion, PageReport } from './report'
 
 interface PageSteps
   extends Pick<PageReport, 'file' | 'conclusion' | 'unread' | 'stuck' | 'unserved'> {

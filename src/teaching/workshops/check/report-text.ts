@@ -1,9 +1,9 @@
 // The report as text: a conclusion for each page, and then the lines behind each conclusion.
 import { describeGap } from '#engine/lab/inspections/gaps'
 import {
+  type CheckedStep,
   type Conclusion,
   type PageReport,
-  type CheckedStep,
   verdicts,
   type WorkshopReport,
 } from './report'

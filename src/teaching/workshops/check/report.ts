@@ -84,7 +84,7 @@ export interface PageReport {
   readonly file: string
   readonly title: string
   readonly conclusion: Conclusion
-  /** The first place to look at, and why. Undefined if the page works. */
+  /** The result line to look at, and why. Undefined if the page works. */
   readonly reason?: string | undefined
   /** What the diagnosis calls stuck at the page's end, and didn't before the page. */
   readonly stuck: readonly string[]

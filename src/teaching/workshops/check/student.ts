@@ -12,7 +12,7 @@ import { carryOver } from '../play/carry-over'
 import { foreseeGaps } from '../play/foresee'
 import { plainOutput, readGaps } from '../play/lines'
 import { variablesIn } from './evidence'
-import { type WorkshopFinding, failedStage, isObstacle, judge } from './judge'
+import { failedStage, isObstacle, judge, type WorkshopFinding } from './judge'
 import { type CheckedCluster, StudentTerminal, type TypedOutcome } from './terminal'
 
 type Download = (url: string, signal: AbortSignal) => Promise<DownloadResult>
@@ -190,7 +190,8 @@ export class StudentBot {
 
   /** Types a line. If it keeps running, it keeps a terminal until `stopCommands`. */
   async type(line: string, limit = limitFor(line)): Promise<TypedOutcome> {
-    if (!this.#terminal || this.#terminal.hasEnded) this.#terminal = new StudentTerminal(this.#cluster)
+    if (!this.#terminal || this.#terminal.hasEnded)
+      this.#terminal = new StudentTerminal(this.#cluster)
     const main = this.#terminal
     const isEndless = keepsRunning(line)
     const isBeside = isEndless && !main.isRemote

@@ -4,7 +4,7 @@ import { sum } from '#engine/import-export/app/limits'
 import { baseName, isBelow, parentOf } from '#engine/import-export/app/paths'
 import { joinPath } from '#engine/std/go-path'
 import { isMarkdown, isPicture } from './files'
-import type { WorkshopCommand, Workshop } from './workshop'
+import type { Workshop, WorkshopCommand } from './workshop'
 
 export interface WorkingDirectory {
   readonly directory: string

@@ -11,7 +11,8 @@ import { type ChecksOf, type Evidence, hasEnded, isAlive, isUsers, objectIn } fr
 import { isReversed } from './reversal-checks'
 import type { Named, ObjectVersion } from './witness'
 
-const isDeletion = ({ after, step }: ObjectVersion) => !after || /^(delete|evict)$/.test(step?.verb ?? '')
+const isDeletion = ({ after, step }: ObjectVersion) =>
+  !after || /^(delete|evict)$/.test(step?.verb ?? '')
 
 export const specOf = (object: KubeObject | undefined): Record<string, unknown> =>
   (object as { spec?: Record<string, unknown> } | undefined)?.spec ?? {}

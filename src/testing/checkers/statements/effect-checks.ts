@@ -22,7 +22,10 @@ function fitsEnd({ before, after }: ObjectVersion<Pod>, { reason }: Effect): boo
 }
 
 /** How often a write shows each type of effect. */
-const occurrences: Record<EffectType, (write: ObjectVersion<Pod>, effect: Effect) => number | boolean> = {
+const occurrences: Record<
+  EffectType,
+  (write: ObjectVersion<Pod>, effect: Effect) => number | boolean
+> = {
   added: ({ before }) => !before,
   ended: fitsEnd,
   restarted: ({ before, after }) => (after ? restartsOf(after) - restartsOf(before) : 0),

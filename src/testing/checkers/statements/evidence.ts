@@ -11,7 +11,14 @@ import { kernelNetwork } from '#engine/node/network/kernel'
 import type { CauseStep } from '#engine/sim/causes'
 import type { Machine } from '#engine/sim/machine'
 import type { Micros } from '#engine/sim/time'
-import { idOf, type Named, nameOf, type SeenRequest, type ObjectVersion, type Witness } from './witness'
+import {
+  idOf,
+  type Named,
+  nameOf,
+  type ObjectVersion,
+  type SeenRequest,
+  type Witness,
+} from './witness'
 
 /** One check for each kind of a table. A kind without one is a type error. */
 export type ChecksOf<Kinds> = {

@@ -9,7 +9,12 @@ import type { ObjectVersion } from './witness'
 const replicasOf = (object: KubeObject | undefined) => (object as Deployment)?.spec?.replicas
 
 /** Whether a controller's write does to the user's write what the statement says. */
-function undoes({ undoing, object }: Reversed, own: ObjectVersion, write: ObjectVersion, e: Evidence): boolean {
+function undoes(
+  { undoing, object }: Reversed,
+  own: ObjectVersion,
+  write: ObjectVersion,
+  e: Evidence,
+): boolean {
   const { uid, name, namespace, ownerReferences = [] } = objectIn(write).metadata
   const isSame = uid === objectIn(own).metadata.uid
   const isDeletion = isSame && write.step?.verb === 'delete'

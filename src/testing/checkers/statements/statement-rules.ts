@@ -87,11 +87,11 @@ export class StatementRules {
     })
   }
 
-  sample(account: ResultSummary | undefined): void {
-    if (!account) return
-    const evidence = new Evidence(this.#witness, account.from, this.#witness.cluster.sim.now)
-    const ownEvidence = evidence.since(account.ownFrom)
-    const { statements, problem } = account
+  sample(resultSummary: ResultSummary | undefined): void {
+    if (!resultSummary) return
+    const evidence = new Evidence(this.#witness, resultSummary.from, this.#witness.cluster.sim.now)
+    const ownEvidence = evidence.since(resultSummary.ownFrom)
+    const { statements, problem } = resultSummary
     const all = [...statements, ...(problem?.statements ?? []), ...(problem?.others ?? [])]
     const line = () => `"${all.flatMap(wordsOf).join(' ')}"`
     const assert = (isTrue: boolean, rule: string, fault: string) =>
@@ -104,10 +104,18 @@ export class StatementRules {
         `has the false ${statement.kind} "${wordsOf(statement).join(' ')}"`,
       )
     }
-    assert(this.#keepsPromise(account, evidence), 'NR1', 'follows a false worksNow of a Service')
-    assert(account.tone !== 'good' || hasEarnedGreen(evidence), 'NR2', "hasn't earned its green")
-    assert(this.#hasOwnFacts(account, evidence), 'NR3', "has an earlier action's facts")
-    for (const lost of this.#unsaidLosses(account, evidence))
+    assert(
+      this.#keepsPromise(resultSummary, evidence),
+      'NR1',
+      'follows a false worksNow of a Service',
+    )
+    assert(
+      resultSummary.tone !== 'good' || hasEarnedGreen(evidence),
+      'NR2',
+      "hasn't earned its green",
+    )
+    assert(this.#hasOwnFacts(resultSummary, evidence), 'NR3', "has an earlier action's facts")
+    for (const lost of this.#unsaidLosses(resultSummary, evidence))
       assert(false, 'NR4', `doesn't lead with the loss of ${lost}`)
     if (servesApi(evidence)) this.#servedAt = evidence.at
     const isOutage = evidence.at > (this.#servedAt ?? evidence.at) + outageDelayMax

@@ -54,7 +54,11 @@ interface Original {
 }
 
 /** Grades a diagnosis that isn't false. After a change to a live object, any source counts. */
-export function grade(seen: AppObservation, original: Original, slip: Slip | undefined): AppOutcome {
+export function grade(
+  seen: AppObservation,
+  original: Original,
+  slip: Slip | undefined,
+): AppOutcome {
   if (!seen.failure) return 'harmless'
   const causes = seen.verdicts
     .filter(namesCause)

@@ -15,7 +15,7 @@ import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
 import { findFailure, hasHeldObject } from './app-health'
 import { type BrokenApp, checksIn, galleryApps, objectsIn, ownApps } from './apps'
-import { findFalsehood, grade, type AppObservation, type AppOutcome, verdictsOf } from './judge'
+import { type AppObservation, type AppOutcome, findFalsehood, grade, verdictsOf } from './judge'
 import { type LiveChange, liveChangesOf } from './live-changes'
 import { type Slip, slipsOf, withSlip } from './slips'
 

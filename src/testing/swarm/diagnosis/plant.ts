@@ -27,7 +27,10 @@ export interface Planted {
 }
 
 /** Replaces the variables, and adds the namespace. */
-function resolve(place: FieldAddress, { kind, name, container, namespace }: FieldVariables): string {
+function resolve(
+  place: FieldAddress,
+  { kind, name, container, namespace }: FieldVariables,
+): string {
   const template = kind === 'Pod' ? '' : 'spec.template.'
   return place
     .replace('$container', `$pod.${container}`)

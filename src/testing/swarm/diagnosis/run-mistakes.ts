@@ -14,7 +14,7 @@ import { refOf, type Scenario, scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
 import { workloadKinds } from './app'
-import { type PlantedMistake, mistakes } from './mistakes'
+import { mistakes, type PlantedMistake } from './mistakes'
 import { containerPaths, isSourceOf, type Planted, plant } from './plant'
 
 /** By then every mistake must be `stuck`: the slowest needs three kills by a probe. */

@@ -19,7 +19,7 @@ import { formatSeconds } from '../../scenario/failure'
 import { type Scenario, scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
-import { app, cloudFaults, edits, faults, type SwarmInput, machineFaults, repairs } from './actions'
+import { app, cloudFaults, edits, faults, machineFaults, repairs, type SwarmInput } from './actions'
 
 const burstCount = 3
 /** Long enough for an eviction from a lost node. */

@@ -8,8 +8,10 @@ import { app, type SwarmInput } from './actions'
 import { runMistakes } from './run-mistakes'
 import { DiagnosisRun, runDiagnosisSeed } from './run-seed'
 
-const each = (type: 'powerOff' | 'powerOn', ...machines: readonly string[]): readonly SwarmInput[] =>
-  machines.map((machine) => ({ type, machine }))
+const each = (
+  type: 'powerOff' | 'powerOn',
+  ...machines: readonly string[]
+): readonly SwarmInput[] => machines.map((machine) => ({ type, machine }))
 
 /** Short runs of bursts. The mutants point at the first two, and the last is a regression test. */
 const incidents: readonly (readonly [string, readonly (readonly SwarmInput[])[]])[] = [

@@ -266,7 +266,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a new claim is called the same',
-    file: 'engine/explain/results/turnover.ts',
+    file: 'engine/explain/results/pod-churn.ts',
     replace: ' && !this.newClaims.has(key)',
     by: '',
     suite: narrator,
@@ -282,7 +282,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "one workload's rule is stated for another",
-    file: 'engine/explain/results/turnover.ts',
+    file: 'engine/explain/results/pod-churn.ts',
     replace: "kind: 'replacement', ...one }",
     by: "kind: 'replacement', ...one, claims: all[0]!.claims }",
     suite: narrator,

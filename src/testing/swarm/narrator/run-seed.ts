@@ -121,7 +121,7 @@ export class Lecture {
 
   #sample(): boolean {
     const { cluster } = this.#c
-    const account = cluster.results.account(cluster.diagnose())
+    const account = cluster.results.resultSummary(cluster.diagnose())
     try {
       this.#rules.sample(account)
     } catch (error) {

@@ -8,7 +8,7 @@ import { driverWorkloads } from '#engine/lab/spec/storage-driver'
 import type { Random } from '#engine/sim/random'
 import { type Micros, seconds } from '#engine/sim/time'
 import type { Scenario } from '../../scenario/scenario'
-import { type SwarmFault, faults, tryCommand } from '../faults'
+import { faults, type SwarmFault, tryCommand } from '../faults'
 import { patchRequest } from '../workload'
 
 const { namespace, controller, node: nodePlugin } = driverWorkloads

@@ -9,15 +9,16 @@ import { replaySequences } from './sequences'
  * The golden suites by name. Each replays its own file in the directory, and does nothing if that
  * file is missing.
  */
-export const suites: { readonly [suite: string]: (directory: string, score: GoldenScore) => void } = {
-  create: (directory, score) => replayRequests(directory, 'create', score),
-  mutate: (directory, score) => replayRequests(directory, 'mutate', score),
-  sequences: replaySequences,
-  scheduling: replayScheduling,
-  behaviours: replayBehaviours,
-  discovery: replayDiscovery,
-  fields: replayFields,
-}
+export const suites: { readonly [suite: string]: (directory: string, score: GoldenScore) => void } =
+  {
+    create: (directory, score) => replayRequests(directory, 'create', score),
+    mutate: (directory, score) => replayRequests(directory, 'mutate', score),
+    sequences: replaySequences,
+    scheduling: replayScheduling,
+    behaviours: replayBehaviours,
+    discovery: replayDiscovery,
+    fields: replayFields,
+  }
 
 /**
  * Replays the requests recorded from a real control plane against simulated clusters, in virtual

@@ -127,7 +127,12 @@ function schedulePod(
  */
 const ignoredPlugin = 'DynamicResources'
 
-function compareScores(scenario: Scenario, want: ScoresByNode, label: string, score: GoldenScore): void {
+function compareScores(
+  scenario: Scenario,
+  want: ScoresByNode,
+  label: string,
+  score: GoldenScore,
+): void {
   const name = label.split(' ').at(-1) as string
   const inspection = scenario.cluster.inspect({ kind: 'pod', namespace, name })
   const nodeScores = inspection?.kind === 'pod' ? (inspection.decision?.scores ?? []) : []

@@ -75,7 +75,12 @@ export function replaySequences(directory: string, score: GoldenScore): void {
   }
 }
 
-function replayExchange(scenario: Scenario, step: Exchange, location: string, score: GoldenScore): void {
+function replayExchange(
+  scenario: Scenario,
+  step: Exchange,
+  location: string,
+  score: GoldenScore,
+): void {
   const { request, response } = step
   const got = sendRequest(scenario, request)
   if (step.unstable) return

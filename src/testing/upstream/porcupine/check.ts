@@ -1,5 +1,5 @@
 // A linearizability checker that follows Porcupine's `checkSingle` (anishathalye/porcupine).
-import type { Model, HistoryOperation } from './model'
+import type { HistoryOperation, Model } from './model'
 
 export interface LinearizabilityVerdict {
   /** The result of the check. `unknown` means that the time budget ran out. */

@@ -26,5 +26,7 @@ export interface Model<S, I, O> {
    * Splits a history into partitions, such that the history is linearizable if and only if each
    * partition is (Herlihy and Wing, 3.3).
    */
-  partition?(history: readonly HistoryOperation<I, O>[]): ReadonlyMap<string, readonly HistoryOperation<I, O>[]>
+  partition?(
+    history: readonly HistoryOperation<I, O>[],
+  ): ReadonlyMap<string, readonly HistoryOperation<I, O>[]>
 }

@@ -1,4 +1,4 @@
-import type { Model, HistoryOperation } from './model'
+import type { HistoryOperation, Model } from './model'
 
 /** A register's value. `null` means that the register is empty. */
 export type RegisterValue = string | number | null

@@ -1,4 +1,9 @@
-import { asV2, confChangeOf, type RaftLogEntry, type EntrySize } from '#engine/control-plane/raft/index'
+import {
+  asV2,
+  confChangeOf,
+  type EntrySize,
+  type RaftLogEntry,
+} from '#engine/control-plane/raft/index'
 
 function varintSize(value: number): number {
   let size = 1

@@ -8,7 +8,7 @@ import {
   type Message,
   type Snapshot,
 } from '#engine/control-plane/raft/index'
-import { TestMember, type MemberOptions } from './interaction-member'
+import { type MemberOptions, TestMember } from './interaction-member'
 import { TestOutput } from './output'
 import { describeProgress } from './progress-map'
 

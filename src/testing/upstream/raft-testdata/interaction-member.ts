@@ -2,10 +2,10 @@ import {
   type ConfChange,
   type Config,
   confChangeOf,
-  type RaftLogEntry,
   type HardState,
   MemoryStorage,
   type Message,
+  type RaftLogEntry,
   RawNode,
   type Snapshot,
 } from '#engine/control-plane/raft/index'
@@ -41,7 +41,12 @@ export class TestMember {
   appendWork: Message[] = []
   applyWork: Message[] = []
 
-  constructor(id: number, options: MemberOptions, snapshot: Snapshot | undefined, output: TestOutput) {
+  constructor(
+    id: number,
+    options: MemberOptions,
+    snapshot: Snapshot | undefined,
+    output: TestOutput,
+  ) {
     this.id = id
     this.storage = new HistoryStorage(snapshot ?? new MemoryStorage().snapshot())
     if (snapshot !== undefined) this.storage.applySnapshot(snapshot)

@@ -1,6 +1,6 @@
 import type { ConfChangeTransition } from '#engine/control-plane/raft/index'
 import { parseConfChanges } from './conf-changes'
-import { type TestCommand, type TestDirective, type DirectiveArg, parseCommand } from './datadriven'
+import { type DirectiveArg, parseCommand, type TestCommand, type TestDirective } from './datadriven'
 import { InteractionEnv, type Recipient } from './interaction-env'
 import type { MemberOptions } from './interaction-member'
 

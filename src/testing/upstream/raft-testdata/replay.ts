@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { ConfChangeRun } from './confchange'
-import { type TestDirective, parseDirectives } from './datadriven'
+import { parseDirectives, type TestDirective } from './datadriven'
 import { InteractionRun } from './interaction'
 import { handleQuorum } from './quorum'
 
@@ -73,7 +73,10 @@ function handlerOf(section: TestSection): (directive: TestDirective) => string {
  * Turns an exception in the Raft code into output, so that the report shows which directive caused
  * it.
  */
-function runCatching(handle: (directive: TestDirective) => string, directive: TestDirective): string {
+function runCatching(
+  handle: (directive: TestDirective) => string,
+  directive: TestDirective,
+): string {
   try {
     return handle(directive)
   } catch (error) {

@@ -5,10 +5,10 @@ import { setTimeout } from 'node:timers/promises'
 import { resourcePath } from '#engine/api/object'
 import {
   faultyNode,
-  type WorkerObservation,
-  type WorkerScript,
   type ScriptStep,
   stepText,
+  type WorkerObservation,
+  type WorkerScript,
   watchedResources,
 } from './script'
 

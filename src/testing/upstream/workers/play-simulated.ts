@@ -6,13 +6,13 @@ import { scenario } from '../../scenario/scenario'
 import { workstationAt } from '../../workstation/workstation'
 import { images } from './scenarios/parts'
 import {
-  type WorkerFault,
   faultyNode as machine,
-  type WorkerObservation,
-  type WorkerScript,
   type ScriptStep,
   shellQuote,
   stepText,
+  type WorkerFault,
+  type WorkerObservation,
+  type WorkerScript,
   watchedResources,
 } from './script'
 

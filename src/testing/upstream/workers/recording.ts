@@ -4,7 +4,7 @@ import path from 'node:path'
 import { diffArrays } from 'diff'
 import { parse, stringify } from 'yaml'
 import { groupBy } from '#engine/std/group-by'
-import type { WorkerObservation, WorkerScript, TimerBounds } from './script'
+import type { TimerBounds, WorkerObservation, WorkerScript } from './script'
 import { type TimelineLine, timelineOf } from './timeline'
 
 type BySubject = { readonly [subject: string]: readonly string[] }
@@ -64,7 +64,8 @@ function statesOf(lines: readonly TimelineLine[]): string[] {
 }
 
 function measure(lines: readonly TimelineLine[], [from, to]: TimerBounds): number | null {
-  const matches = (pattern: RegExp) => (line: TimelineLine) => pattern.test(`${line.subject} ${line.text}`)
+  const matches = (pattern: RegExp) => (line: TimelineLine) =>
+    pattern.test(`${line.subject} ${line.text}`)
   const start = lines.find(matches(from))
   const end = start && lines.slice(lines.indexOf(start) + 1).find(matches(to))
   return start && end ? Math.round(end.at - start.at) : null

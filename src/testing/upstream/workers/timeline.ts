@@ -4,7 +4,7 @@ import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
 import type { KubeObject } from '#engine/api/object'
 import { POD_PRINTER } from '#engine/api/tables/pod'
 import { containerStatusesOf } from '#engine/api/workloads/pod-containers'
-import { faultyNode, type WorkerObservation, type WorkerScript, stepText } from './script'
+import { faultyNode, stepText, type WorkerObservation, type WorkerScript } from './script'
 
 export interface TimelineLine {
   readonly at: number

@@ -12,7 +12,7 @@ import { AppShell } from '../shell'
 import { Banner } from './banner'
 import { LinkScreen } from './link-screen'
 
-const StoryDriver = lazyComponent(() => import('../../follow/story-driver'))
+const StoryDriver = lazyComponent(() => import('../../explain-panel/story-driver'))
 
 interface Props {
   readonly session: AttachedSession

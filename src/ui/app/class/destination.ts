@@ -1,6 +1,6 @@
 // The file with which the teacher brings the class to a lesson's step or to a cluster.
 
-import { type RunInput, isSpeed, stepBegunBy } from '#engine/lab/runs/run'
+import { isSpeed, type RunInput, stepBegunBy } from '#engine/lab/runs/run'
 import { isPlainObject } from '#engine/std/plain-object'
 import { type ClassRules, parseRules } from '#teaching/lessons/exam/class-rules'
 import { parseJson } from '#teaching/live-class/messages'

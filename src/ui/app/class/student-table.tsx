@@ -3,12 +3,12 @@ import { Check, Hand, type LucideIcon, TriangleAlert, WifiOff } from 'lucide-rea
 import { memo, useCallback, useRef, useState } from 'react'
 import {
   byUrgency,
-  type RoomCondition,
   conditionOf,
   labelOf,
   type Room,
+  type RoomCondition,
 } from '#teaching/live-class/room'
-import type { StudentPlace, Student } from '#teaching/live-class/state'
+import type { Student, StudentPlace } from '#teaching/live-class/state'
 import { Button } from '../../base/controls/button'
 import type { RowAction } from './private-channel'
 

@@ -1,7 +1,7 @@
 // A progress file on its way from the light page, which takes its seat, to the playground.
 import { createStore, del, get, set } from 'idb-keyval'
 import { isPlainObject } from '#engine/std/plain-object'
-import { type StudentMembership, parseMembership } from '#teaching/live-class/membership'
+import { parseMembership, type StudentMembership } from '#teaching/live-class/membership'
 import { parseJson } from '#teaching/live-class/messages'
 import { membershipFor, scopeOf } from './class-members'
 
@@ -30,7 +30,10 @@ export async function carryProgress(file: File, code: string): Promise<StudentMe
 }
 
 /** Passes the student's file to `open`, if there is one, and then deletes it. */
-export async function deliverProgress(student: StudentMembership, open: (file: File) => Promise<void>) {
+export async function deliverProgress(
+  student: StudentMembership,
+  open: (file: File) => Promise<void>,
+) {
   const text = await get<string>(scopeOf(student), store())
   if (text === undefined) return
   await open(new File([text], 'your progress file'))

@@ -2,7 +2,7 @@
 
 import { isPlainObject } from '#engine/std/plain-object'
 import { CODE_LENGTH, randomCode } from '#teaching/live-class/code'
-import { type StudentMembership, parseMembership } from '#teaching/live-class/membership'
+import { parseMembership, type StudentMembership } from '#teaching/live-class/membership'
 import { readSetting, writeSetting } from '../saved-data'
 import { studentScope } from './class-mode'
 

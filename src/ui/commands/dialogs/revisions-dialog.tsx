@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { useSession } from '../../session/owners/contexts'
-import { type TemplateRevision, readRevisions, rollBack } from '../workloads/rollout'
+import { readRevisions, rollBack, type TemplateRevision } from '../workloads/rollout'
 import { shownName, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 

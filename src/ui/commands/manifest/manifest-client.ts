@@ -10,9 +10,9 @@ import type {
   ManifestRequest,
   ManifestResults,
   ReviewedDocument,
-  TriedPlan,
   TextWriteRequest,
   TextWriteResult,
+  TriedPlan,
 } from '#manifest/protocol'
 import type { FormatResult } from '#manifest/write/format-manifest'
 import { startWorker } from '#page-loader/workers'

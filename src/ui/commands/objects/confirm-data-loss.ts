@@ -1,7 +1,7 @@
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
 import { actionDialogStore, type DeletionQuestion } from '../dialog-state'
-import { dataLossOf, type ButtonOperation } from './data-loss'
+import { type ButtonOperation, dataLossOf } from './data-loss'
 
 /** `harmless` means that the operation destroys no data. */
 export type Consent = 'harmless' | 'confirmed' | 'declined'

@@ -9,7 +9,8 @@ import { isSecret, withWrittenValues } from './secrets'
 import type { ReviewedWrite } from './write'
 
 /** What a write would do to one object. */
-export interface DryRunChange extends Pick<ObjectOutcome, 'index' | 'operation' | 'before' | 'after'> {
+export interface DryRunChange
+  extends Pick<ObjectOutcome, 'index' | 'operation' | 'before' | 'after'> {
   /** The object's kind and name: `Deployment web`. */
   readonly title: string
   /** Empty for a cluster-scoped object, or if the kind is unknown. */

@@ -19,7 +19,10 @@ const FLAG_NOTES: readonly (readonly [verb: string, flag: string, note: string])
   ['delete', '--force', 'The pod is removed at once, but its containers may keep running.'],
 ]
 
-export function notesOf({ args, manifest }: ReviewedWrite, attachment: Attachment): readonly ReviewNote[] {
+export function notesOf(
+  { args, manifest }: ReviewedWrite,
+  attachment: Attachment,
+): readonly ReviewNote[] {
   const flagNotes = FLAG_NOTES.filter(([verb, flag]) => args[0] === verb && args.includes(flag))
   const notes = flagNotes.map(([, , text]): ReviewNote => ({ tone: 'warning', text }))
   if (!manifest) return notes

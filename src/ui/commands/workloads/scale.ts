@@ -125,7 +125,11 @@ async function confirmAndWrite(
   return { value, final: consent === 'confirmed' ? { why: DATA_IS_GONE, before } : undefined }
 }
 
-function operationOf({ cluster }: Session, { object, field }: Count, value: number): ButtonOperation {
+function operationOf(
+  { cluster }: Session,
+  { object, field }: Count,
+  value: number,
+): ButtonOperation {
   const live: KubeObject & { readonly spec?: object } = findListed(cluster, object) ?? object
   return { written: [{ ...live, spec: { ...live.spec, [field]: value } } as KubeObject] }
 }

@@ -62,14 +62,14 @@ export async function completeKind(
   return [...additions, ...(await Promise.all(plain))]
 }
 
-/** Returns a skeleton's text, in which each blank is a placeholder. */
-async function snippetOf({ page }: Session, { objects, blanks }: Skeleton): Promise<string> {
-  const places = blanks.flatMap((blank) => blank.places)
+/** Returns a skeleton's text, in which each tab stop is a placeholder. */
+async function snippetOf({ page }: Session, { objects, tabStops }: Skeleton): Promise<string> {
+  const places = tabStops.flatMap((tabStop) => tabStop.places)
   const request = { text: '', locations: [], plan: { fields: [], objects }, places }
   const result = await enqueue(page, () => queueOf(page).client.write(request))
   const written = result && 'text' in result ? result : undefined
   const lines = written?.text.split('\n') ?? []
-  const stops = blanks.flatMap((blank, index) => blank.places.map(() => index + 1))
+  const stops = tabStops.flatMap((tabStop, index) => tabStop.places.map(() => index + 1))
   // From the right, so that the columns of a line's other values stay valid.
   const ranges = stops
     .flatMap((stop, at) =>

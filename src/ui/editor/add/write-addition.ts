@@ -62,7 +62,7 @@ export async function showLinesToCopy(
 
 /** Has the worker compute the new text. The file stays as it is. */
 export function startWriting({ page }: Session, { text, drafts }: ParsedFile, plan: Plan) {
-  const places = [...plan.notes, ...plan.blanks.flatMap((blank) => blank.places)]
+  const places = [...plan.notes, ...plan.tabStops.flatMap((tabStop) => tabStop.places)]
   const locations = drafts.map(({ place }) => place!)
   return { places, writing: queueOf(page).client.write({ text, locations, plan, places }) }
 }
@@ -103,10 +103,10 @@ export function writeAddition(
         const line = found.get(note)?.line
         return line ? { line, text: note.text } : []
       }),
-      blanks: plan.blanks.map((blank) =>
-        blank.places.flatMap((one) => found.get(one)?.value ?? []),
+      tabStops: plan.tabStops.map((tabStop) =>
+        tabStop.places.flatMap((one) => found.get(one)?.value ?? []),
       ),
-      needsInput: plan.blanks[0]?.isUnknown === true,
+      needsInput: plan.tabStops[0]?.isUnknown === true,
     }
     addedLinesStore(page).setState({ added })
     const { summary, warning = 'It takes effect at Apply.' } = plan

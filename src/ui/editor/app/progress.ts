@@ -1,7 +1,7 @@
 import { OpenError } from '#engine/import-export/app/limits'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
-import { type OpeningStatus, openingStore, type OpeningProgress } from './opening'
+import { type OpeningProgress, type OpeningStatus, openingStore } from './opening'
 
 /** Work that ends sooner shows no dialog. */
 const SHOW_AFTER_MS = 400

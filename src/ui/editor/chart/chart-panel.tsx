@@ -22,11 +22,11 @@ const DEBOUNCE_MS = 250
 interface Props {
   readonly chart: string
   readonly editor: RefObject<TextEditor | undefined>
-  readonly isAwaited: boolean
+  readonly isCommandEdit: boolean
 }
 
 /** The rendered manifest and the footer below a chart's file. */
-export default function ChartPanel({ chart, editor, isAwaited }: Props) {
+export default function ChartPanel({ chart, editor, isCommandEdit }: Props) {
   const page = usePage()
   const session = useSession()
   const name = tabsStore.use((state) => activeTab(state).name)
@@ -131,7 +131,7 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
       </div>
       <div
         className="flex h-12 shrink-0 items-center gap-1.5 border-t border-line px-2"
-        hidden={isAwaited}
+        hidden={isCommandEdit}
       >
         <Tip text={preview ? `Run ${helmLine(chart, preview)}` : 'Run helm'}>
           <Button

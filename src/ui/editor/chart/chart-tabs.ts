@@ -4,7 +4,7 @@ import { digestOf, type HomeChart } from '#engine/lab/inspections/charts'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'
-import { awaitedIn } from '../awaited/awaited'
+import { commandEditIn } from '../command-edits/command-edits'
 import { notifyTabLimit } from '../editor-commands'
 import { directoryOf, type TabOwner } from '../tabs/tab-storage'
 import { findTab, isUnsaved, tabsStore } from '../tabs/tabs'
@@ -19,7 +19,7 @@ export async function syncChartTabs(
   const { tabs, link, close, write } = tabsStore(page).getState()
   const followsFile = (name: string) => {
     const tab = findTab(page, name)
-    return tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !awaitedIn(page, tab.id)
+    return tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !commandEditIn(page, tab.id)
   }
   for (const { id, name, origin, chart, app } of tabs) {
     const file = findFile(charts, name)

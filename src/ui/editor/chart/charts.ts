@@ -10,7 +10,7 @@ import { runStore } from '../../session/owners/stores'
 import { shareStructure } from '../../session/sources/structural-sharing'
 import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
-import { awaitedIn } from '../awaited/awaited'
+import { commandEditIn } from '../command-edits/command-edits'
 import type { Tab } from '../tabs/tab-storage'
 import { activeTab, hasUserContent, isUnsaved, tabsStore } from '../tabs/tabs'
 import { isEarlierTab } from '../tabs/workshop-tabs'
@@ -57,7 +57,7 @@ export function watchCharts(session: Session): () => void {
           (one) => one.path === latest?.path || (one.app && !hasTab(one) && !hasUserContent(tab)),
         )
     // A workshop's charts open from its links.
-    if (awaitedIn(page, tab.id) || (workshopProgressOf(page) && added?.path !== latest?.path))
+    if (commandEditIn(page, tab.id) || (workshopProgressOf(page) && added?.path !== latest?.path))
       return
     if (added || (!shown && !tab.chart)) chartsStore(page.run).setState({ section: 'files' })
     if (added) await openChartFile(session, charts, firstFileOf(added))
@@ -101,7 +101,7 @@ export const hasChartFile = ({ charts = [] }: ChartsState, path: string): boolea
 function unsavedTabs(page: Page): readonly Tab[] {
   const { tabs } = tabsStore(page).getState()
   return tabs
-    .filter((tab) => isUnsaved(tab) && !awaitedIn(page, tab.id) && !isEarlierTab(page, tab))
+    .filter((tab) => isUnsaved(tab) && !commandEditIn(page, tab.id) && !isEarlierTab(page, tab))
     .filter(({ name }) => hasChartFile(chartsStore(page.run).getState(), name))
 }
 

@@ -1,7 +1,7 @@
 import {
-  type ResourceVersionInfo,
   type Discovery,
   discoveryMediaType,
+  type ResourceVersionInfo,
   resourcesOf,
 } from '#engine/client/discovery'
 import type { ApiRequest, ApiResponse } from '#engine/client/request'
@@ -12,7 +12,9 @@ interface Sender {
 }
 
 /** Returns the API server's resources, or an error message. */
-export async function discover(transport: Sender): Promise<readonly ResourceVersionInfo[] | string> {
+export async function discover(
+  transport: Sender,
+): Promise<readonly ResourceVersionInfo[] | string> {
   const get = (path: string) => transport.send({ method: 'GET', path, accept: discoveryMediaType })
   const responses = await Promise.all([get('/api'), get('/apis')])
   const failed = responses.find((response) => !isSuccess(response))

@@ -1,7 +1,7 @@
 // Derives a controller's RBAC rules from its code, as controller-gen does from markers.
 import type { AnyNode } from 'acorn'
 import { parse } from 'acorn-loose'
-import { type ResourceVersionInfo, findResource } from '#engine/client/discovery'
+import { findResource, type ResourceVersionInfo } from '#engine/client/discovery'
 import { CACHE_VERBS, K8S_METHODS } from './methods'
 import { propertyValues, textOf, ValueFlow } from './value-flow'
 

@@ -4,7 +4,7 @@ import type { Deployment } from '#engine/api/generated/apps-v1'
 import type { ClusterRole } from '#engine/api/generated/rbac-v1'
 import { type ResourceRef, resourcePath } from '#engine/api/object'
 import { CLUSTERROLES, DEPLOYMENTS } from '#engine/api/resources'
-import { type ResourceVersionInfo, findResource } from '#engine/client/discovery'
+import { findResource, type ResourceVersionInfo } from '#engine/client/discovery'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { isSuccess } from '../../commands/requests'
 import type { Page } from '../../session/owners/page'
@@ -35,7 +35,10 @@ const CODE_LENGTH_MAX = 200_000
 const failure = (text: string): readonly EditorMessage[] => [{ tone: 'bad', text }]
 
 /** Returns the messages for the script's tab. */
-export async function runController(context: RunContext, tab: Tab): Promise<readonly EditorMessage[]> {
+export async function runController(
+  context: RunContext,
+  tab: Tab,
+): Promise<readonly EditorMessage[]> {
   const { session, client, signal } = context
   const names = controllerNames(tab.name)
   const script = tab.text
@@ -87,7 +90,10 @@ async function readLive<T>({ engine }: Session, ref: ResourceRef, name: string) 
   return isSuccess(response) ? (response.body as T) : undefined
 }
 
-function missingResources(script: string, served: readonly ResourceVersionInfo[]): readonly EditorMessage[] {
+function missingResources(
+  script: string,
+  served: readonly ResourceVersionInfo[],
+): readonly EditorMessage[] {
   return resourceUses(script)
     .filter(({ name, isWatched }) => isWatched && !findResource(served, name))
     .map(({ name, line }) => ({

@@ -6,7 +6,7 @@ import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
-import { useBeat } from '../../session/engine/auto-state'
+import { useAutoPause } from '../../session/engine/auto-state'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'
 import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
@@ -21,8 +21,8 @@ import { type Draft, editorLinkOf, type OddLine } from '../../session/work/edito
 import { chartsStore } from '../chart/charts'
 import { correctionOf } from '../edits/correction'
 import { isFirstText } from '../examples/first'
+import { useMatchingFields } from '../matching-fields/use-matching-fields'
 import { LiveManifest } from '../notes/live-manifest'
-import { usePartners } from '../partners/use-partners'
 import { findOddLines, isReplica } from '../repair/odd-lines'
 import { RepairBar } from '../repair/repair-bar'
 import { NO_REVIEW, type TextReview } from '../repair/review'
@@ -32,7 +32,7 @@ import { directoryOf, type Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import type { LineSpan } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
-import { beatLine } from './beat-line'
+import { autoPauseLine } from './auto-pause-line'
 import { directoryDrafts } from './directory-drafts'
 import { readDrafts } from './read-drafts'
 
@@ -61,10 +61,10 @@ export default function GraphLink({
   const [review, setReview] = useState(NO_REVIEW)
   const broken = useMemo(() => review.documents.filter(({ isBroken }) => isBroken), [review])
   const oddLines = useOddLines(drafts, review)
-  const source = useBeat()?.source
+  const source = useAutoPause()?.source
   const taught = useTaughtLine(drafts)
-  const lit = (source && beatLine(source, drafts, session.cluster)) ?? taught
-  usePartners(editor, drafts)
+  const lit = (source && autoPauseLine(source, drafts, session.cluster)) ?? taught
+  useMatchingFields(editor, drafts)
   useEffect(
     () =>
       publishDrafts(session, subject, (found) => {
@@ -103,7 +103,10 @@ export default function GraphLink({
 }
 
 /** Finds and publishes the active tab's odd lines. A broken document may hide what they refer to. */
-function useOddLines(drafts: readonly Draft[], { text, documents }: TextReview): readonly OddLine[] {
+function useOddLines(
+  drafts: readonly Draft[],
+  { text, documents }: TextReview,
+): readonly OddLine[] {
   const session = useSession()
   const { oddLines } = editorLinkOf(session)
   const live = useDerived(() => {

@@ -3,10 +3,10 @@ import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
 import type { Session } from '../../session/owners/session'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
-import { awaitedIn } from '../awaited/awaited'
 import { sourceOf } from '../chart/chart-actions'
 import { openChartFile } from '../chart/chart-tabs'
 import { chartsStore } from '../chart/charts'
+import { commandEditIn } from '../command-edits/command-edits'
 import { readDrafts } from '../drafts/read-drafts'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { editorAt } from '../shown-editor'
@@ -62,7 +62,7 @@ export async function findManifest(
 /** Returns the manifests of a tab, or of the app in a directory. A kustomization has none. */
 async function filesOf({ page, engine }: Session, unit: Tab | string): Promise<readonly File[]> {
   if (typeof unit !== 'string') {
-    const isManifest = textKind(unit) === 'manifest' && !awaitedIn(page, unit.id)
+    const isManifest = textKind(unit) === 'manifest' && !commandEditIn(page, unit.id)
     return isManifest ? [{ path: unit.name, text: unit.text }] : []
   }
   const found = await engine.lab.inspect({ kind: 'appManifests', ...sourceOf(page, unit) })

@@ -3,8 +3,8 @@ import type { Page } from '../../session/owners/page'
 import { appliesStore, lastApplyOf } from '../../session/work/last-apply'
 import { addedLinesStore } from '../add/added-state'
 import type { AddedLines, LineSpan } from '../text/text-editor'
-import { visitBlanks } from './blanks'
 import { monaco } from './monaco'
+import { visitTabStops } from './tab-stops'
 
 type Editor = monaco.editor.IStandaloneCodeEditor
 type Model = monaco.editor.ITextModel
@@ -28,7 +28,7 @@ const LATEST_TINT = { isWholeLine: true, className: 'added-latest' }
 
 export function followAdditions(page: Page, editor: Editor, shownTab: () => string): void {
   const drawNotes = noteDrawer(editor)
-  const visit = visitBlanks(editor)
+  const visit = visitTabStops(editor)
   const keepOnly = (isKept: (tracked: Tracked, model: Model) => boolean) => {
     const model = editor.getModel()
     const all = (model && trackedOf.get(model)) ?? []
@@ -167,7 +167,7 @@ function noteDrawer(editor: Editor): () => void {
 }
 
 /** Shows all new lines if they fit, and otherwise the block with the selected value. */
-function reveal(editor: Editor, { lines, blanks }: AddedLines): void {
+function reveal(editor: Editor, { lines, tabStops }: AddedLines): void {
   const [first, last] = [lines[0]?.first ?? 1, lines.at(-1)?.last ?? 1]
   editor.trigger('add', 'editor.unfold', {
     levels: Number.MAX_SAFE_INTEGER,
@@ -178,7 +178,7 @@ function reveal(editor: Editor, { lines, blanks }: AddedLines): void {
   const { height } = editor.getLayoutInfo()
   const topOf = (line: number) => editor.getTopForLineNumber(line, true) - lineHeight
   const bottomOf = (line: number) => editor.getBottomForLineNumber(line) + lineHeight
-  const selected = blanks[0]?.[0]?.startLine ?? first
+  const selected = tabStops[0]?.[0]?.startLine ?? first
   const block = lines.findLast((span) => span.first <= selected)?.first ?? first
   const start =
     [first, block].find((line) => bottomOf(selected) - topOf(line) <= height) ?? selected

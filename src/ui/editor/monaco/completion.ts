@@ -1,5 +1,5 @@
 import * as monaco from 'monaco-editor/editor'
-import { type SchemaKind, SCHEMA_URI } from './json-schema'
+import { SCHEMA_URI, type SchemaKind } from './json-schema'
 
 type CompletionProvider = monaco.languages.CompletionItemProvider
 type HoverProvider = monaco.languages.HoverProvider
@@ -72,13 +72,13 @@ export function withMatchingKindsFirst(
       const { Class, EnumMember, Module, Value } = monaco.languages.CompletionItemKind
       const kinds = kindsOf()
       const seen = new Set<string>()
-      const partner = adjacentTypeMetaLine(model, position.lineNumber)
-      const matchesPartner = (name: string) =>
-        !partner ||
+      const counterpart = adjacentTypeMetaLine(model, position.lineNumber)
+      const matchesCounterpart = (name: string) =>
+        !counterpart ||
         kinds.some(({ apiVersion, kind }) =>
-          partner.field === 'kind'
-            ? kind === partner.value && apiVersion === name
-            : apiVersion === partner.value && kind === name,
+          counterpart.field === 'kind'
+            ? kind === counterpart.value && apiVersion === name
+            : apiVersion === counterpart.value && kind === name,
         )
       const suggestions = list.suggestions.filter(({ label, kind }) => {
         const name = nameOf(label)
@@ -89,7 +89,7 @@ export function withMatchingKindsFirst(
         return true
       })
       const ordered = suggestions.map((item) => {
-        const fits = matchesPartner(nameOf(item.label))
+        const fits = matchesCounterpart(nameOf(item.label))
         // Enter completes the beginning of an enum member, but never replaces a typed `Value`.
         const isAllowedValue = fits && item.kind === Value && item.detail !== 'Default value'
         const kind = isAllowedValue ? EnumMember : item.kind

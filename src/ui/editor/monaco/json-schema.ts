@@ -25,7 +25,9 @@ const NON_MANIFEST_KINDS =
  * Returns the kinds that users write in manifests, each with its definition name. Lists, options,
  * reviews and subresources are left out.
  */
-export function manifestKinds(data: SchemaData): readonly (SchemaKind & { readonly name: string })[] {
+export function manifestKinds(
+  data: SchemaData,
+): readonly (SchemaKind & { readonly name: string })[] {
   return Object.entries(data.definitions).flatMap(([name, node]) =>
     (node['x-kubernetes-group-version-kind'] ?? [])
       .filter(({ kind }) => !NON_MANIFEST_KINDS.test(kind) && node.properties?.metadata)

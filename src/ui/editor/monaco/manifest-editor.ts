@@ -16,11 +16,11 @@ import {
   markNotes,
   trackedError,
 } from './marks'
+import { createMatchSurface } from './match-surface'
 import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco, TEMPLATE } from './monaco'
 import { createNoteSurface } from './note-surface'
 import { markChecks } from './offer-marks'
-import { createPartnerSurface } from './partner-surface'
 import { pasteRepaired, textAround } from './paste'
 import { monacoThemeName } from './themes'
 
@@ -117,7 +117,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     )
     onChange(shown.id, text)
   })
-  // This comes first, because an addition's blanks leave Enter to a list that is still open.
+  // This comes first, because an addition's tab stops leave Enter to a list that is still open.
   keepTypedValue(editor)
   followAdditions(page, editor, () => shown.id)
   followVimSetting(page, editor, options.statusBar)
@@ -125,7 +125,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   return {
     plain: false,
     surface: createNoteSurface(editor),
-    partners: createPartnerSurface(editor),
+    matches: createMatchSurface(editor),
     show: (next) => shown.switchTo(next),
     ...cursorMethods(editor),
     text: () => editor.getModel()!.getValue(),

@@ -7,14 +7,18 @@ import { childAt, fieldOf } from '#engine/std/plain-object'
 import { isImmutableError } from '#manifest/parse/field-path'
 import { formatList } from '../../base/words'
 import { configEffect } from '../../kinds/workloads/config-effect'
-import { type FieldEffect, type WorkloadUpdate, workloadEffects } from '../../kinds/workloads/workload-effects'
+import {
+  type FieldEffect,
+  type WorkloadUpdate,
+  workloadEffects,
+} from '../../kinds/workloads/workload-effects'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { accessKeyOf, accessTo, isComplete } from '../../session/objects/kind-access'
 import { findListed, otherNamespacesOf } from '../../session/objects/listed-objects'
 import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import type { Session } from '../../session/owners/session'
-import { applyLocally, editedFields, type EffectPath } from './local-apply'
+import { applyLocally, type EffectPath, editedFields } from './local-apply'
 
 const EFFECTS_MAX = 5
 const UNKNOWN: FieldEffect = { text: 'not applied' }
@@ -136,7 +140,10 @@ function refusalEffect(
   return { path, text: `will be refused: ${reason}`, detail: message, isRefused: true }
 }
 
-function fieldEffects(update: WorkloadUpdate, fields: readonly EffectPath[]): (FieldEffect | undefined)[] {
+function fieldEffects(
+  update: WorkloadUpdate,
+  fields: readonly EffectPath[],
+): (FieldEffect | undefined)[] {
   const { kind } = update.live
   const { rollout, scale } = workloadEffects(update)
   const effects = fields.map(([top, key = '']): FieldEffect | undefined => {
@@ -158,7 +165,11 @@ function fieldEffects(update: WorkloadUpdate, fields: readonly EffectPath[]): (F
 }
 
 /** Whether a webhook or an admission policy may match a resource. Selectors are ignored. */
-function hasAdmission(cluster: WorkloadUpdate['cluster'], kinds: RegExp, resource: string): boolean {
+function hasAdmission(
+  cluster: WorkloadUpdate['cluster'],
+  kinds: RegExp,
+  resource: string,
+): boolean {
   return cluster.policyObjects.all().some((object) => {
     if (!kinds.test(object.kind ?? '')) return false
     const rules = JSON.stringify(fieldOf(object, 'webhooks') ?? fieldOf(object, 'spec') ?? [])

@@ -1,7 +1,7 @@
 import { closestWord } from '#engine/std/closest-word'
 import { childAt } from '#engine/std/plain-object'
 import { CURLY_QUOTES } from '#manifest/parse/curly-quotes'
-import type { YamlPath, FieldProblem } from '#manifest/parse/field-path'
+import type { FieldProblem, YamlPath } from '#manifest/parse/field-path'
 import {
   definitionOf,
   resolveNode,

@@ -12,7 +12,7 @@ import { hidesExplanations, spoilersStore } from '../../session/teaching/spoiler
 import { showDetails } from '../../session/view/ui-state'
 import { correctionOf } from '../edits/correction'
 import { activeTab, tabsStore } from '../tabs/tabs'
-import { type FileRange, type EditorMessage, needsAttention, UNFOLDED_OBJECTS_MAX } from './message'
+import { type EditorMessage, type FileRange, needsAttention, UNFOLDED_OBJECTS_MAX } from './message'
 
 const RecreateButton = lazyComponent(() => import('./recreate-button'))
 

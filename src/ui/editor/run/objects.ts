@@ -68,7 +68,9 @@ export async function syntaxMessages(
   return (await import('../repair/review-errors')).reviewSyntaxErrors(client, text, errors)
 }
 
-export function refuse(errors: readonly EditorMessage[]): Extract<ParseObjectsResult, { ok: false }> {
+export function refuse(
+  errors: readonly EditorMessage[],
+): Extract<ParseObjectsResult, { ok: false }> {
   return { ok: false, messages: [...errors, { tone: 'plain', text: 'Nothing was applied.' }] }
 }
 

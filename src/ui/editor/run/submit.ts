@@ -10,7 +10,7 @@ import { type Session, timeOf } from '../../session/owners/session'
 import { arrangementStore } from '../../session/view/arrangement-state'
 import { notify } from '../../session/view/ui-state'
 import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
-import type { FileRange, EditorMessage } from './message'
+import type { EditorMessage, FileRange } from './message'
 import type { LocatedObject } from './objects'
 import { type FieldLocation, problemsOf } from './problems'
 
@@ -33,7 +33,7 @@ export interface SubmitOptions extends Omit<ApplyPlan, 'sources'> {
   /** The virtual time before the action's first command. Defaults to the present. */
   readonly startedAt?: number
   /** Whether the user steps through the action in the Explain panel, so that the clock stays paused. */
-  readonly isFollowed?: boolean
+  readonly isStepByStep?: boolean
   readonly signal: AbortSignal
   /** Called after each object with the number of objects processed so far. */
   onProgress(done: number): void
@@ -78,7 +78,7 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
   } = await runManifest(session, action, manifest, {
     objects,
     signal,
-    staysPaused: options.isFollowed,
+    staysPaused: options.isStepByStep,
     onOutcome: options.onProgress,
   })
   const outcomes = all.filter(
@@ -155,7 +155,10 @@ function newDefinitions(session: Session, objects: readonly LocatedObject[]): re
   return used.filter((name) => !session.cluster.definitions.get(name))
 }
 
-const NOTHING_CHANGED: EditorMessage = { tone: 'plain', text: 'That was a dry run. Nothing was changed.' }
+const NOTHING_CHANGED: EditorMessage = {
+  tone: 'plain',
+  text: 'That was a dry run. Nothing was changed.',
+}
 
 const SECOND_APPLY: EditorMessage = {
   tone: 'plain',

@@ -3,7 +3,7 @@ import type { Note } from '#manifest/notes/find-notes'
 import { small } from '../../base/window-width'
 import { setDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
-import { followNextInput } from '../../commands/story'
+import { explainNextInput } from '../../commands/story'
 import { DATA_IS_GONE, outdateUndo } from '../../commands/undo-history'
 import { supports } from '../../session/capabilities'
 import { loadScheduleOf } from '../../session/engine/load-schedule'
@@ -32,8 +32,8 @@ import { openLessonTab, testLessonTab } from './lesson'
 import { type EditorMessage, needsAttention } from './message'
 import { parseManifestObjects, syntaxMessages } from './objects'
 import {
-  noteMessages,
   type ApplyPlan,
+  noteMessages,
   type Preview,
   type Submission,
   type SubmitOptions,
@@ -44,7 +44,7 @@ import { type Outcomes, outcomeKeyOf, type SetOutcome, useOutcomes } from './use
 
 interface ActionInput
   extends ApplyPlan,
-    Pick<SubmitOptions, 'deleted' | 'isFollowed' | 'whyFinal' | 'startedAt'> {
+    Pick<SubmitOptions, 'deleted' | 'isStepByStep' | 'whyFinal' | 'startedAt'> {
   /** The key of the action's outcome. */
   readonly tab: string
   /** The name of the tab, or the directory of its app. */
@@ -112,7 +112,7 @@ export function useRuns(
       uncoverStage(page)
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
-    if (work.isFollowed) await closeEmptyStory(session, failure !== undefined)
+    if (work.isStepByStep) await closeEmptyStory(session, failure !== undefined)
   }
 
   /** A repeated key may be why its object was refused. Other notes are about stored fields. */
@@ -130,7 +130,9 @@ export function useRuns(
   }
 
   /** Acts on the whole app of a tab, unless the user has selected some of the tab's documents. */
-  const planOf = async (tab: Tab): Promise<ApplyPlan | { readonly messages: readonly EditorMessage[] }> => {
+  const planOf = async (
+    tab: Tab,
+  ): Promise<ApplyPlan | { readonly messages: readonly EditorMessage[] }> => {
     const text = editor.current?.text() ?? tab.text
     const span = selectedSpan(text, editor.current?.selection())
     const app = appOf(chartsStore(page.run).getState(), tab.app)
@@ -191,7 +193,7 @@ export function useRuns(
     await editorLinkOf(session).makeRoom.get()?.(input.objects.map(({ value }) => value))
     // The removal of the demo can outlast the schedule's pause, so the pause starts again.
     loadScheduleOf(page).noteInput()
-    if (input.isFollowed) await followNextInput(session)
+    if (input.isStepByStep) await explainNextInput(session)
     await send('apply', { ...input, whyFinal, ...(recreate && { startedAt }) }, signal)
   }
 
@@ -261,7 +263,7 @@ export function useRuns(
         const failure = action === 'apply' ? failureText(plan.messages, { name }) : undefined
         return setOutcome(tab, plan.messages, { failure })
       }
-      const input = { ...plan, tab, name, isFollowed: follow }
+      const input = { ...plan, tab, name, isStepByStep: follow }
       if (action === 'apply') return apply(input, signal, recreate)
       const asksFirst = action === 'delete' && supports(session, 'directWrites')
       await (asksFirst ? confirmAndDelete(input, signal) : send(action, input, signal))
@@ -285,7 +287,11 @@ async function openLesson(page: Page, setOutcome: SetOutcome): Promise<void> {
   setOutcome(id, await openLessonTab(page, text))
 }
 
-async function reviewed(context: ReviewContext, { sources }: ApplyPlan, messages: readonly EditorMessage[]) {
+async function reviewed(
+  context: ReviewContext,
+  { sources }: ApplyPlan,
+  messages: readonly EditorMessage[],
+) {
   if (!messages.some(({ bareText }) => bareText)) return messages
   return (await import('../repair/review-refusals')).reviewRefusals(context, sources, messages)
 }
@@ -298,7 +304,11 @@ function uncoverStage(page: Page): void {
 /** Sums up an Apply for the narrator. Undefined if it had no error. */
 function failureText(
   messages: readonly EditorMessage[],
-  { name, objects = [], accepted = [] }: Pick<ActionInput, 'name'> & Partial<ApplyPlan & Submission>,
+  {
+    name,
+    objects = [],
+    accepted = [],
+  }: Pick<ActionInput, 'name'> & Partial<ApplyPlan & Submission>,
 ): string | undefined {
   if (!messages.some(({ tone }) => tone === 'bad')) return undefined
   // kubectl stops at some errors, so an object can be left out without an error of its own.

@@ -2,7 +2,7 @@
 import { digestOf } from '#engine/lab/inspections/charts'
 import type { MergedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
-import { fileTabs } from '../awaited/awaited'
+import { fileTabs } from '../command-edits/command-edits'
 import { keepClosed } from './closed-tabs'
 import { notifyKept } from './notify-kept'
 import { findTab, tabsStore } from './tabs'

@@ -2,7 +2,7 @@
 import type { TabsSnapshot } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { noticeStore } from '../../session/view/ui-state'
-import { awaitedIn } from '../awaited/awaited'
+import { commandEditIn } from '../command-edits/command-edits'
 import { notifyEditsKept } from './example-tabs'
 import { parseStoredTab, storageIdOf, type Tab } from './tab-storage'
 import { hasUserContent, isEdited, newTabId, tabsStore } from './tabs'
@@ -11,7 +11,7 @@ import { hasUserContent, isEdited, newTabId, tabsStore } from './tabs'
 export function takeSnapshot(page: Page): TabsSnapshot {
   const { tabs, active } = tabsStore(page).getState()
   // A temporary file ends with its command.
-  const lasting = tabs.filter(({ id }) => awaitedIn(page, id)?.isFile !== false)
+  const lasting = tabs.filter(({ id }) => commandEditIn(page, id)?.isFile !== false)
   return {
     tabs: lasting.map((tab) => ({ ...tab, id: storageIdOf(page, tab.id) })),
     active: storageIdOf(page, active),
@@ -32,7 +32,7 @@ export function restoreSnapshot(page: Page, snapshot: TabsSnapshot): void {
   })
   const others = tabs.filter((tab) => !survivors.includes(tab))
   for (const tab of others) {
-    if (isEdited(tab) || (hasUserContent(tab) && !awaitedIn(page, tab.id))) close(tab.id)
+    if (isEdited(tab) || (hasUserContent(tab) && !commandEditIn(page, tab.id))) close(tab.id)
     else discard(tab.id)
   }
   const active = restored[earlier.findIndex(({ id }) => id === snapshot.active)] ?? restored[0]!

@@ -1,6 +1,6 @@
 import { isDockerfile } from '#engine/lab/commands/dockerfile'
 import type { Page } from '../../session/owners/page'
-import { awaitedIn } from '../awaited/awaited'
+import { commandEditIn } from '../command-edits/command-edits'
 import type { Tab } from '../tabs/tab-storage'
 import { isEdited, tabsStore } from '../tabs/tabs'
 
@@ -19,7 +19,7 @@ export function fileNameOf(text: string): string | undefined {
  */
 export function renameForPaste(page: Page, tab: Tab, text: string): void {
   const hasDefaultName = tab.watch || /^(welcome|untitled(-\d+)?)\.yaml$/.test(tab.name)
-  if (!hasDefaultName || isEdited(tab) || text === tab.text || awaitedIn(page, tab.id)) return
+  if (!hasDefaultName || isEdited(tab) || text === tab.text || commandEditIn(page, tab.id)) return
   const name = isDockerfile('', text) ? 'Dockerfile' : fileNameOf(text)
   if (!name) return
   tabsStore(page).getState().rename(tab.id, name)

@@ -1,7 +1,7 @@
 import type { TextRange } from '#manifest/parse/parse-manifest'
 import type { PasteContext } from '#manifest/parse/pasted'
 import type { LineEdit } from '#manifest/protocol'
-import type { PartnerSurface } from '../partners/surface'
+import type { MatchSurface } from '../matching-fields/surface'
 import type { Cursor, Tab } from '../tabs/tab-storage'
 
 /** A message attached to a range of the editor's text. */
@@ -45,7 +45,7 @@ export interface LineMarks {
     readonly line: number
     readonly message: string
   }[]
-  /** The line from which the current beat follows, or that a lesson shows. Undefined if there is none. */
+  /** The line from which the current auto-pause follows, or that a lesson shows. Undefined if there is none. */
   readonly lit?: number | undefined
   /** The lines of the selected card. Undefined if it has none. */
   readonly selected?: LineSpan | undefined
@@ -58,7 +58,7 @@ export interface AddedLines {
   readonly lines: readonly LineSpan[]
   readonly notes: readonly { readonly line: number; readonly text: string }[]
   /** The values that Tab visits. The ranges of one value change together. */
-  readonly blanks: readonly (readonly TextRange[])[]
+  readonly tabStops: readonly (readonly TextRange[])[]
   /** Whether the first value is a placeholder, which the user has to replace. */
   readonly needsInput: boolean
 }
@@ -103,7 +103,7 @@ export interface TextEditor {
   /** Undefined for the textarea. */
   readonly surface?: NoteSurface
   /** Undefined for the textarea. */
-  readonly partners?: PartnerSurface
+  readonly matches?: MatchSurface
   /** Switches to a tab, or updates the shown one. Monaco can undo a change of its text. */
   show(tab: Tab): void
   text(): string

@@ -1,5 +1,10 @@
 import type { Page } from '../../session/owners/page'
-import { awaitedIn, discardAwaited, saveAwaited, writeAwaited } from '../awaited/awaited'
+import {
+  commandEditIn,
+  discardCommandEdit,
+  saveCommandEdit,
+  writeCommandEdit,
+} from '../command-edits/command-edits'
 import { activeTab, tabsStore } from '../tabs/tabs'
 
 export type FileCommand = 'write' | 'quit' | 'write and quit'
@@ -14,16 +19,18 @@ export function runFileCommand(
   argument: string,
 ): string | undefined {
   const { id, text } = activeTab(tabsStore(page).getState())
-  const awaited = awaitedIn(page, id)
+  const commandEdit = commandEditIn(page, id)
   if (argument !== '' && argument !== '!')
     return "A file name isn't supported. Use cp in the terminal."
-  if (!awaited) return 'This tab is saved as you type. To leave the editor, press Escape, then Tab.'
+  if (!commandEdit)
+    return 'This tab is saved as you type. To leave the editor, press Escape, then Tab.'
   if (command === 'write') {
-    writeAwaited(page, id)
+    writeCommandEdit(page, id)
     return 'This text is written when you quit.'
   }
-  if (command === 'write and quit') saveAwaited(page, id)
-  else if (argument === '!' || text === (awaited.written ?? awaited.text)) discardAwaited(page, id)
+  if (command === 'write and quit') saveCommandEdit(page, id)
+  else if (argument === '!' || text === (commandEdit.written ?? commandEdit.text))
+    discardCommandEdit(page, id)
   else return 'E37: No write since last change (add ! to override)'
   return undefined
 }

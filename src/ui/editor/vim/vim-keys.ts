@@ -1,7 +1,7 @@
 import type { editor } from 'monaco-editor/editor'
 import { initVimMode, StatusBar, type VimAdapterInstance, VimMode } from 'monaco-vim'
 import type { Page } from '../../session/owners/page'
-import { awaitedStore } from '../awaited/awaited'
+import { commandEditStore } from '../command-edits/command-edits'
 import { type FileCommand, runFileCommand } from './file-commands'
 
 /** The part of CodeMirror's Vim API that is used here. monaco-vim has no types for it. */
@@ -95,7 +95,7 @@ export function attachVimKeys(
     if (code === 'Tab') monacoEditor.updateOptions({ tabFocusMode: !isInserting })
   })
   // Each file opens in normal mode.
-  const unsubscribe = awaitedStore(page).subscribe(() => Vim.handleKey(vim, '<Esc>'))
+  const unsubscribe = commandEditStore(page).subscribe(() => Vim.handleKey(vim, '<Esc>'))
   return () => {
     unsubscribe()
     tabKey.dispose()

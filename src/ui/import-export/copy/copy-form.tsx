@@ -75,7 +75,10 @@ interface Preview {
   readonly plan: CopyPlan | Error
 }
 
-type PlanProps = Omit<Props, 'read'> & { readonly source: Source; readonly progress: TransferProgress }
+type PlanProps = Omit<Props, 'read'> & {
+  readonly source: Source
+  readonly progress: TransferProgress
+}
 
 function PlanForm({ source, progress, renderStart, children }: PlanProps) {
   const { client, finish, namespaces: choices } = source

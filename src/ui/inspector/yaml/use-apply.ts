@@ -9,7 +9,7 @@ import { DATA_IS_GONE } from '../../commands/undo-history'
 import { partsOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { timeOf } from '../../session/owners/session'
-import { type YamlDraft, draftsStore } from './drafts'
+import { draftsStore, type YamlDraft } from './drafts'
 import { errorMessagesOf, kubectlName, updateBody } from './yaml-text'
 
 export type ApplyOutcome =

@@ -5,7 +5,7 @@ import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
 import { focusIfLost } from '../restore-focus'
-import { type YamlDraft, draftsStore } from './drafts'
+import { draftsStore, type YamlDraft } from './drafts'
 import { type ApplyOutcome, useApply } from './use-apply'
 import { changedFields, editableText } from './yaml-text'
 

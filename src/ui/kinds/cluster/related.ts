@@ -11,7 +11,7 @@ import {
 import type { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import { derive, type DataSource } from '../../session/sources/derive'
+import { type DataSource, derive } from '../../session/sources/derive'
 import type { Subject } from '../../session/subject'
 import { kindOf } from '../built-in-kinds'
 import type { RelatedObjects } from '../kind'

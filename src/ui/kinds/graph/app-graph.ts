@@ -168,7 +168,9 @@ function resolve(
   ])
   found.push(...defaultAccountLinks(sources, found))
   const links = hidesLooseEnds
-    ? found.flatMap(({ mistake: _, ...link }): GraphLink[] => (link.absence === 'missing' ? [] : [link]))
+    ? found.flatMap(({ mistake: _, ...link }): GraphLink[] =>
+        link.absence === 'missing' ? [] : [link],
+      )
     : found
   const fences = groupBy(
     links.filter(({ relation, absence }) => relation === 'isolates' && !absence),

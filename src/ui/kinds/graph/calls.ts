@@ -87,7 +87,11 @@ function runSearch(workload: KubeObject, { services, entries }: GraphIndex): Sea
 }
 
 /** Returns the field that names a call's host, or has its mistake. `container` is the caller's path. */
-export function originOf(call: ServiceCall, workload: KubeObject, container: FieldPath): CallOrigin {
+export function originOf(
+  call: ServiceCall,
+  workload: KubeObject,
+  container: FieldPath,
+): CallOrigin {
   const { source, target } = call
   const { namespace = '' } = workload.metadata
   const id = idOf(workload)
@@ -143,7 +147,10 @@ export function callLabel({ port, isOptional, source, target }: ServiceCall): st
 }
 
 /** Compares a live call with the same call after Apply, which is undefined if there is none. */
-export function changeOf(live: ServiceCall, planned: ServiceCall | undefined): GraphEdge['afterApply'] {
+export function changeOf(
+  live: ServiceCall,
+  planned: ServiceCall | undefined,
+): GraphEdge['afterApply'] {
   if (!planned) return 'removed'
   if (planned.isOptional === live.isOptional) return undefined
   return planned.isOptional ? 'optional' : 'required'

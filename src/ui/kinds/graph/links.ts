@@ -81,7 +81,11 @@ export function defaultAccountLinks(
   })
 }
 
-function resolveName(source: GraphEntry, reference: NameReference, scope: LinkScope): readonly GraphLink[] {
+function resolveName(
+  source: GraphEntry,
+  reference: NameReference,
+  scope: LinkScope,
+): readonly GraphLink[] {
   const { index, shown, isLoaded } = scope
   const { type, namespace = source.namespace, name = '', relation, label, path } = reference
   const target = { type, namespace, name }

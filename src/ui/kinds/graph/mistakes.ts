@@ -30,7 +30,11 @@ export function nearMatch(word: string, candidates: readonly string[]): string |
   return candidates.find(isAnagram) ?? closestWord(word, candidates)
 }
 
-export function missingObject(target: ObjectIdentifier, path: FieldPath, index: GraphIndex): GraphMistake {
+export function missingObject(
+  target: ObjectIdentifier,
+  path: FieldPath,
+  index: GraphIndex,
+): GraphMistake {
   const { type, namespace, name } = target
   const [kind] = type.split('.')
   const elsewhere = index.list(type).find((other) => other.name === name)

@@ -23,7 +23,10 @@ export function roleOf({ type, pods }: ObjectIdentifier & Partial<GraphEntry>): 
   return ATTACHMENTS.includes(type) ? 'attachment' : 'other'
 }
 
-export function nodeOf(entry: ObjectIdentifier & Partial<GraphEntry>, presence: Presence): GraphNode {
+export function nodeOf(
+  entry: ObjectIdentifier & Partial<GraphEntry>,
+  presence: Presence,
+): GraphNode {
   const { type, namespace, name, object } = entry
   const id = nodeId(entry)
   const labels = object?.metadata.labels

@@ -4,7 +4,11 @@ import type { Pod, Service } from '#engine/api/generated/core-v1'
 import type { NetworkPolicy } from '#engine/api/generated/networking-v1'
 import { isReady } from '#engine/api/machinery/conditions'
 import { matchesLabels, selectorMatches } from '#engine/api/machinery/selectors'
-import { type Direction, type CompiledPolicy, policyOf } from '#engine/api/networking/network-policies'
+import {
+  type CompiledPolicy,
+  type Direction,
+  policyOf,
+} from '#engine/api/networking/network-policies'
 import type { KubeObject } from '#engine/api/object'
 import { containersOf } from '#engine/api/workloads/pod-containers'
 import { isPodActive } from '#engine/api/workloads/pod-phase'
@@ -185,7 +189,10 @@ const PEER_WORDS = { ingress: 'admitted', egress: 'allowed as target' } as const
 /** Says for each direction whether the marked rules name a workload, and with which ports. */
 function peerLabels(scope: Scope, selected: End, ends: readonly End[]): readonly string[] {
   const labelOf = (direction: Direction) => {
-    const names = ({ ports: _, ...rule }: NonNullable<CompiledPolicy[Direction]>[number], end: End) => {
+    const names = (
+      { ports: _, ...rule }: NonNullable<CompiledPolicy[Direction]>[number],
+      end: End,
+    ) => {
       const [from, to] = direction === 'ingress' ? [end, selected] : [selected, end]
       const policies = [{ ...scope.marked, [direction]: [rule] }]
       const onAnyPort = { from, to, port: 1, protocol: 'TCP' }

@@ -3,10 +3,10 @@
 import type { ContainerPort } from '#engine/api/generated/core-v1'
 import type { Labels } from '#engine/api/machinery/selectors'
 import {
+  type CompiledPolicy,
   type Direction,
   evaluatePolicies,
   type PodIdentity,
-  type CompiledPolicy,
 } from '#engine/api/networking/network-policies'
 import { splitKey } from '#engine/api/object'
 import type { RulePart } from './rule-marks'

@@ -60,7 +60,10 @@ export function reportedOutlook(autoscaler: HorizontalPodAutoscaler): ScaleOutlo
 export const targetsText = (autoscaler: HorizontalPodAutoscaler): string =>
   formatTargets(autoscaler)
 
-function inactiveOutlook(autoscaler: HorizontalPodAutoscaler, { reason }: ConditionLike): ScaleOutlook {
+function inactiveOutlook(
+  autoscaler: HorizontalPodAutoscaler,
+  { reason }: ConditionLike,
+): ScaleOutlook {
   if (reason === 'ScalingDisabled') return { tone: 'grey', brief: 'off at 0 replicas' }
   const failure = metricFailureOf(autoscaler)
   return { tone: 'amber', brief: failure?.brief ?? (reason || 'inactive'), reason: failure?.advice }

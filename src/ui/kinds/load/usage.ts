@@ -1,6 +1,6 @@
 // Compares what a pod uses with its requests and limits.
 import type { Container, Pod } from '#engine/api/generated/core-v1'
-import type { MetricsResult, Sample, PodMetricsUsage } from '../../session/objects/metrics-query'
+import type { MetricsResult, PodMetricsUsage, Sample } from '../../session/objects/metrics-query'
 import { amountsOf, memoryText } from '../machine/capacity'
 import { containerViews } from '../pod/container-view'
 

@@ -1,7 +1,11 @@
 import { customPrinter } from '#engine/api/custom-resources/columns'
 import type { KubeObject } from '#engine/api/object'
 import type { Printer } from '#engine/api/tables/column'
-import { type CustomKindInfo, customKindFor, subjectOfPath } from '../../session/objects/object-path'
+import {
+  type CustomKindInfo,
+  customKindFor,
+  subjectOfPath,
+} from '../../session/objects/object-path'
 import type { Kind } from '../kind'
 import { genericKind } from './generic-kind'
 

@@ -16,7 +16,7 @@ import { offMachinesOf } from './off'
 import { isNodeNotReady } from './state'
 
 /**
- * A pod is `born` until the scheduler has had time to see it, or has had its beat. Machines shows it
+ * A pod is `born` until the scheduler has had time to see it, or has had its auto-pause. Machines shows it
  * only in its socket.
  */
 export type PodMark = 'born' | 'new' | 'replaced'
@@ -87,7 +87,7 @@ export const podMarksOf = perSession((session) => {
     const { epochMs = 0, time = 0 } = lab.get() ?? {}
     return Math.floor(epochMs / 1000 + time / 1e6) * 1000
   })
-  const unplaced = deriveAsIs([lab], () => lab.get()?.auto?.beat?.unplaced)
+  const unplaced = deriveAsIs([lab], () => lab.get()?.auto?.autoPause?.unplaced)
   return derive<PodMarks>([cluster.pods, nowMs, nodeReady, off, spoilers, unplaced], () => {
     const pods = cluster.pods.all().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
     const isLost = ({ spec: { nodeName = '' } }: Pod) =>

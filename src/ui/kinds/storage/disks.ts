@@ -35,7 +35,11 @@ export interface DiskItem extends DiskView {
   readonly pods: readonly string[]
 }
 
-function claimDisk(claim: PersistentVolumeClaim, objects: StorageObjects, view: DiskView): DiskItem {
+function claimDisk(
+  claim: PersistentVolumeClaim,
+  objects: StorageObjects,
+  view: DiskView,
+): DiskItem {
   const { metadata, spec, status } = claim
   const keyOfName = (name: string) => `${metadata.namespace}/${name}`
   return {

@@ -21,7 +21,7 @@ import { viewsOf } from '../cluster/views'
 import { responseTimeText, slowTimeOf } from './traffic'
 
 export interface Visitors {
-  /** The app's front door comes first. Empty if a stream runs, but reaches nothing. */
+  /** The app's main entrance comes first. Empty if a stream runs, but reaches nothing. */
   readonly entrances: readonly Entrance[]
 }
 

@@ -3,7 +3,10 @@ import { fieldOf } from '#engine/std/plain-object'
 import type { FieldEffect, WorkloadUpdate } from './workload-effects'
 
 /** What a changed key of a ConfigMap or Secret does to running pods. Undefined if none uses it. */
-export function configEffect({ cluster, live }: WorkloadUpdate, key: string): FieldEffect | undefined {
+export function configEffect(
+  { cluster, live }: WorkloadUpdate,
+  key: string,
+): FieldEffect | undefined {
   const { name = '', namespace } = live.metadata
   const type = live.kind === 'Secret' ? 'secret' : 'configMap'
   const uses = cluster.pods

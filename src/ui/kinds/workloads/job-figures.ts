@@ -48,7 +48,11 @@ function failureMeter(spec: JobSpec, job: Job | undefined, pods: readonly Pod[])
   return { ...meter, value, text: `${formatCount(value, 'restart')}, limit ${max}` }
 }
 
-function jobMeters(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): readonly FigureMeter[] {
+function jobMeters(
+  spec: JobSpec,
+  job: Job | undefined,
+  pods: readonly Pod[],
+): readonly FigureMeter[] {
   const { parallelism = 1 } = spec
   const completions = successesNeeded(spec)
   const [done, active] = [job?.status?.succeeded ?? 0, pods.filter(isActive).length]

@@ -34,7 +34,8 @@ export function workloadEffects(update: WorkloadUpdate): WorkloadEffects {
   const { kind } = update.live
   if (kind === 'Deployment') return deploymentEffects(update as WorkloadUpdate<Deployment>)
   if (kind === 'StatefulSet') return statefulSetEffects(update as WorkloadUpdate<StatefulSet>)
-  if (kind === 'DaemonSet') return { rollout: daemonSetRollout(update as WorkloadUpdate<DaemonSet>) }
+  if (kind === 'DaemonSet')
+    return { rollout: daemonSetRollout(update as WorkloadUpdate<DaemonSet>) }
   if (kind !== 'ReplicaSet' && kind !== 'ReplicationController') return {}
   const set = update as WorkloadUpdate<Deployment>
   const scale = scaleEffect(set, podsOf(set.cluster, set.live).length)
@@ -47,7 +48,10 @@ function podsOf(cluster: ClusterTables, { metadata }: KubeObject): readonly Pod[
     .filter((pod) => controllerOf(pod)?.uid === metadata.uid && isPodActive(pod))
 }
 
-function changesTemplate({ live, next }: WorkloadUpdate<Deployment | StatefulSet | DaemonSet>): boolean {
+function changesTemplate({
+  live,
+  next,
+}: WorkloadUpdate<Deployment | StatefulSet | DaemonSet>): boolean {
   return !semanticEqual(live.spec.template, next.spec.template)
 }
 

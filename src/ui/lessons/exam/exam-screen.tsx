@@ -8,10 +8,10 @@ import { lessonStore, type OpenLesson } from '../../session/teaching/open-lesson
 import { raisePanel } from '../../session/view/panel-order'
 import { setSpeed } from '../lesson-actions'
 import { OpeningFailureView, OpeningView } from '../opening-view'
-import { ExamDesk, type ExamPanels } from './exam-desk'
 import { ExamRules } from './exam-rules'
 import { pausedTimerStore } from './restoring'
 import { RestoringView } from './restoring-view'
+import { type ExamPanels, RunningExam } from './running-exam'
 import { useSitting } from './sitting'
 
 /** Takes the place of the whole page until the exam is judged. */
@@ -32,7 +32,7 @@ export default function ExamScreen(panels: ExamPanels) {
 
 function OpenExam({ open, ...panels }: ExamPanels & { readonly open: OpenLesson }) {
   const sitting = useSitting(open)
-  if (sitting && !sitting.isOver) return <ExamDesk open={open} sitting={sitting} {...panels} />
+  if (sitting && !sitting.isOver) return <RunningExam open={open} sitting={sitting} {...panels} />
   return <Card>{sitting ? <Judging open={open} /> : <ExamRules open={open} />}</Card>
 }
 

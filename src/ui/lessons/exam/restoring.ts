@@ -2,7 +2,7 @@
 import { pageStore } from '../../session/owners/stores'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { progressIn, updateLessonProgress } from '../progress'
-import type { OpeningTask, LessonIdentity } from '../switch-run'
+import type { LessonIdentity, OpeningTask } from '../switch-run'
 import { secondsLeft } from './sitting'
 
 /** The seconds left on the paused timer. Undefined unless a running exam is being restored. */

@@ -93,7 +93,9 @@ export function sittingReportOf({ isTimed, points, attempt }: Sitting): SittingR
 }
 
 /** Returns the parts of a result file for the open exam. It has no run until it is judged. */
-export async function collectExam(open: OpenLesson): Promise<Pick<LessonResult, 'runs' | 'sitting'>> {
+export async function collectExam(
+  open: OpenLesson,
+): Promise<Pick<LessonResult, 'runs' | 'sitting'>> {
   const { source, status } = open
   await recordExam(open)
   const { sitting } = progressIn(open.session.page, source.id)

@@ -12,7 +12,7 @@ import { Commands, type ShownCommand, useShownCommands } from '../presenter/comm
 import { SlideText } from '../presenter/slide-text'
 import { hasRun, moveOf, showsQuestion, slideOf } from '../presenter/slides'
 import { VoteAdvice } from '../presenter/vote-advice'
-import { filesAt, isPoint, type ExcerptRow, rowsOf } from './excerpt'
+import { type ExcerptRow, filesAt, isPoint, rowsOf } from './excerpt'
 import { Excerpt } from './excerpt-view'
 
 interface Props {

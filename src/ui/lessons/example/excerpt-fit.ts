@@ -1,10 +1,10 @@
 // Chooses the rows of an excerpt, its folding and its type, for the room that the panel has.
-import { isInMarked, isPoint, type Parent, type ExcerptRow } from './excerpt'
+import { type ExcerptRow, isInMarked, isPoint, type Parent } from './excerpt'
 import {
+  type ExcerptLine,
   foldedParents,
   heightOf,
   isFoldable,
-  type ExcerptLine,
   linesOf,
   withJoinedPaths,
 } from './excerpt-lines'
@@ -52,7 +52,8 @@ interface Draft extends FittedExcerpt {
  * which the most lines of their fields fit, and the fewest are wrapped. Context gets what is left.
  */
 export function fitExcerpt(rows: readonly ExcerptRow[], room: ExcerptRoom): FittedExcerpt {
-  const draft = (style: Style, shown: ReadonlySet<ExcerptRow>) => draftOf(rows, shown, { style, room })
+  const draft = (style: Style, shown: ReadonlySet<ExcerptRow>) =>
+    draftOf(rows, shown, { style, room })
   const extend = (start: Draft, more: readonly ExcerptRow[]) => {
     let best = start
     for (const row of more) {

@@ -1,5 +1,5 @@
 // Writes some rows of a manifest as an excerpt, in which each has the same parents as in its file.
-import { indentOf, type Parent, type ExcerptRow } from './excerpt'
+import { type ExcerptRow, indentOf, type Parent } from './excerpt'
 
 export interface ExcerptLine {
   /** Undefined for a line that has only a path. */
@@ -34,7 +34,10 @@ export const foldedParents = (row: ExcerptRow, shown: ReadonlySet<ExcerptRow>): 
   row.parents.filter((parent) => !shown.has(parent.row))
 
 /** Returns the lines for the `shown` rows. The rows below one path are moved left as a whole. */
-export function linesOf(rows: readonly ExcerptRow[], shown: ReadonlySet<ExcerptRow>): readonly ExcerptLine[] {
+export function linesOf(
+  rows: readonly ExcerptRow[],
+  shown: ReadonlySet<ExcerptRow>,
+): readonly ExcerptLine[] {
   const kept = rows.filter((row) => shown.has(row))
   const folded = kept.map((row) => foldedParents(row, shown))
   const inPaths = new Set(folded.flat().map(({ row }) => row))
@@ -72,7 +75,10 @@ export function heightOf({ text, path }: ExcerptLine, lettersMax: number): numbe
 }
 
 /** Puts an object's only path behind its heading, if that saves a line. */
-export function withJoinedPaths(lines: readonly ExcerptLine[], lettersMax: number): readonly ExcerptLine[] {
+export function withJoinedPaths(
+  lines: readonly ExcerptLine[],
+  lettersMax: number,
+): readonly ExcerptLine[] {
   const joined: ExcerptLine[] = []
   for (const [at, line] of lines.entries()) {
     const heading = lines[at - 1]

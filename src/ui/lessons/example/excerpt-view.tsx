@@ -2,7 +2,7 @@ import './excerpt.css'
 import { useMemo, useRef } from 'react'
 import { useElementSize } from '../../base/controls/element-size'
 import { YamlLine } from '../../marks/yaml-text'
-import { indentOf, isInMarked, isPoint, type ExcerptRow } from './excerpt'
+import { type ExcerptRow, indentOf, isInMarked, isPoint } from './excerpt'
 import { fitExcerpt } from './excerpt-fit'
 import { INDENT, type ExcerptLine as Line } from './excerpt-lines'
 

@@ -3,8 +3,8 @@ import { isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments } from '
 import { examples } from '#teaching/lessons/examples/catalog'
 import type { LessonFile } from '#teaching/lessons/format/lesson'
 import { parseLesson } from '#teaching/lessons/format/parse-lesson'
-import { filesAt, isPoint, type ExcerptRow, rowsOf } from './excerpt'
-import { fitExcerpt, type ExcerptRoom } from './excerpt-fit'
+import { type ExcerptRow, filesAt, isPoint, rowsOf } from './excerpt'
+import { type ExcerptRoom, fitExcerpt } from './excerpt-fit'
 import type { ExcerptLine } from './excerpt-lines'
 
 /** The ways to write one parent. An item has its first line, its position, and maybe its name. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { RunInput } from '#engine/lab/runs/run'
 import { defaultSpec } from '#engine/lab/spec/spec'
 import { noLessonProgress, noStepProgress } from '../progress-format'
-import { type LessonAttempt, isAhead, mergeSteps, parseProgressFile } from './progress-file'
+import { isAhead, type LessonAttempt, mergeSteps, parseProgressFile } from './progress-file'
 
 const done = { ...noStepProgress, isDone: true }
 

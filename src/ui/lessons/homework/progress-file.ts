@@ -3,7 +3,7 @@
 import { parseRunValue, type RunFile, serializeRun } from '#engine/lab/runs/run-file'
 import { variantOf } from '#teaching/lessons/format/variant-number'
 import { stepsBegunIn } from '#teaching/lessons/results/run-steps'
-import { type StudentMembership, parseMembership } from '#teaching/live-class/membership'
+import { parseMembership, type StudentMembership } from '#teaching/live-class/membership'
 import type { Proof } from '../../session/runs/proofs'
 import {
   countOf,
@@ -12,8 +12,8 @@ import {
   mergeStep,
   noStepProgress,
   PROGRESS_FORMAT,
-  type StoredProgress,
   parseProgress,
+  type StoredProgress,
   stringOf,
 } from '../progress-format'
 

@@ -182,11 +182,11 @@ export class LessonPlayback {
     const speed = this.#isInView ? speedOf(open) : 0
     if (speed !== this.#speed) void runLab(open.session, [{ type: 'speed', speed }])
     this.#speed = speed
-    const { holdsBeats, skipsToGoal } = autoOf(open)
+    const { holdsAutoPauses, skipsToGoal } = autoOf(open)
     const old = before?.session === open.session ? autoOf(before) : undefined
     const { lab } = open.session.engine
-    if (holdsBeats !== old?.holdsBeats)
-      lab.pace({ type: 'configure', holdsBeats, skipsWaits: 'never', isInLesson: true })
+    if (holdsAutoPauses !== old?.holdsAutoPauses)
+      lab.pace({ type: 'configure', holdsAutoPauses, skipsWaits: 'never', isInLesson: true })
     if (skipsToGoal !== old?.skipsToGoal) lab.pace({ type: skipsToGoal ? 'skipToGoal' : 'watch' })
   }
 

@@ -40,7 +40,10 @@ export function autoOf(open: PlayedStep) {
   // An example's command may itself wait, as `kubectl drain` does.
   const isActive = open.lesson.example ? open.activity !== 'idle' : open.activity === 'waiting'
   const isWaiting = isActive && !open.isChanged && !open.isStuck
-  return { holdsBeats: isAuto && phaseOf(open) !== 'question', skipsToGoal: isAuto && isWaiting }
+  return {
+    holdsAutoPauses: isAuto && phaseOf(open) !== 'question',
+    skipsToGoal: isAuto && isWaiting,
+  }
 }
 
 /** Returns what the slide in view asks the stage and the excerpt to show. */

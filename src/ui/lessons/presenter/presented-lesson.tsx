@@ -19,7 +19,7 @@ import { answerQuestion, showHint } from '../lesson-actions'
 import { retryStep } from '../opening'
 import { OpeningFailureView, OpeningView } from '../opening-view'
 import { scriptQueueStore } from '../script-queue'
-import { FollowButton } from '../step-result'
+import { ExplainButton } from '../step-result'
 import { WayBackButton } from '../way-back-button'
 import { Commands, useShownCommands } from './commands'
 import { pageHost, skipStore } from './page-host'
@@ -107,7 +107,7 @@ function SlideHeader({ open }: Props) {
       {slide === 'task' && !isQuestion && open.hintsShown < hints.length && (
         <Button onClick={() => showHint(page)}>Hint</Button>
       )}
-      {slide === 'answer' && <FollowButton open={open} />}
+      {slide === 'answer' && <ExplainButton open={open} />}
       <WayBackButton />
       <IconButton
         icon={ChevronLeft}

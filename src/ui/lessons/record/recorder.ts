@@ -1,8 +1,13 @@
 // The recorder's state and actions. `src/teaching/lessons/recording` drafts the lesson.
 import { stepsMax } from '#teaching/lessons/format/limits'
 import { specForStart } from '#teaching/lessons/play/start'
-import { type LessonDraft, draftLesson, rehearse } from '#teaching/lessons/recording/draft'
-import { hasMarks, type StepBoundary, markRun, presetOf } from '#teaching/lessons/recording/recording'
+import { draftLesson, type LessonDraft, rehearse } from '#teaching/lessons/recording/draft'
+import {
+  hasMarks,
+  markRun,
+  presetOf,
+  type StepBoundary,
+} from '#teaching/lessons/recording/recording'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
 import type { Page } from '../../session/owners/page'

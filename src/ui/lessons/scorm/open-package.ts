@@ -79,7 +79,11 @@ async function restoreProgress(page: Page, lms: Lms, { id, text }: LessonSource)
 }
 
 /** Commits each change at once, because browsers may block an LMS's requests while a page unloads. */
-function startReporting(page: Page, lms: Lms, { source: { id, text }, lesson }: LessonIdentity): void {
+function startReporting(
+  page: Page,
+  lms: Lms,
+  { source: { id, text }, lesson }: LessonIdentity,
+): void {
   const commit = createConfirmedCommit(lms)
   let reported = ''
   const report = (isForced: boolean) => {

@@ -3,7 +3,7 @@
 import { Check, Copy, Hourglass, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { LineOutcome } from '#engine/lab/inspections/lines'
-import { type Block, type WorkshopCommand, commandsOf } from '#teaching/workshops/format/workshop'
+import { type Block, commandsOf, type WorkshopCommand } from '#teaching/workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
 import { ManualLink } from '../../base/controls/manual-link'

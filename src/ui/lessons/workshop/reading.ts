@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import type { LineOutcome } from '#engine/lab/inspections/lines'
 import type { ParsedPage } from '#teaching/workshops/format/parse-page'
-import type { WorkshopCommand, Workshop } from '#teaching/workshops/format/workshop'
+import type { Workshop, WorkshopCommand } from '#teaching/workshops/format/workshop'
 import type { Run } from '../../session/owners/run'
 import type { Session } from '../../session/owners/session'
 import { runStore } from '../../session/owners/stores'

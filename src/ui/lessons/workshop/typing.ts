@@ -128,7 +128,10 @@ export const commandKey = (page: number, { line, text }: WorkshopCommand): strin
 const oneLine = (text: string): string => text.replace(/ *\\\n\s*/g, ' ')
 
 /** Resolves to the tab of a shell at its prompt. Undefined if the user cancels. */
-async function findFreeShell(session: Session, command: WorkshopCommand): Promise<number | undefined> {
+async function findFreeShell(
+  session: Session,
+  command: WorkshopCommand,
+): Promise<number | undefined> {
   const [shells, store] = [shellStore(session), typingStore(session)]
   const { terminal } = command
   if (terminal) shells.getState().showWithoutFocus(shells.getState().tabs[terminal - 1]?.id)

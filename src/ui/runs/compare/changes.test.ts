@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Node, Pod } from '#engine/api/generated/core-v1'
 import type { KubeObject } from '#engine/api/object'
-import { changesBetween, type ComparedMoment } from './changes'
+import { type ComparedMoment, changesBetween } from './changes'
 
 const web = (replicas: number, image: string) =>
   ({

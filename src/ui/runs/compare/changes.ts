@@ -113,7 +113,10 @@ function describeManifestChange(before: KubeObject | undefined, after: KubeObjec
  * Formats a field change. Uses the field's name alone, or its full path if another changed field
  * has the same name.
  */
-function formatFieldChange({ path, from, to }: FieldDifference, all: readonly FieldDifference[]): string {
+function formatFieldChange(
+  { path, from, to }: FieldDifference,
+  all: readonly FieldDifference[],
+): string {
   const nameOf = (one: FieldDifference['path']) => one.findLast((part) => typeof part === 'string')
   const name = nameOf(path)
   const isUnique = all.filter((other) => nameOf(other.path) === name).length === 1

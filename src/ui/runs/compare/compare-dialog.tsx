@@ -5,7 +5,12 @@ import { usePage, useRun, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { openDialog } from '../../session/view/ui-state'
 import { ChangeRow } from './change-row'
-import { type MomentChange, type MomentChanges, changesBetween, type ComparedMoment } from './changes'
+import {
+  type ComparedMoment,
+  changesBetween,
+  type MomentChange,
+  type MomentChanges,
+} from './changes'
 
 /** The dialog that lists what changed between the earlier moment on the stage and the present. */
 export default function CompareDialog() {

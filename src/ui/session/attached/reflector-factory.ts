@@ -91,7 +91,11 @@ export class AttachedReflectorFactory implements ReflectorFactory {
     this.#requests = new AbortController()
     const transport = limitConcurrency(this.#transport, this.#requests.signal)
     const { namespaces, defaultNamespace } = this.#attachment
-    this.#context = { transport, namespaces, discovery: new DiscoveryCache(transport, defaultNamespace) }
+    this.#context = {
+      transport,
+      namespaces,
+      discovery: new DiscoveryCache(transport, defaultNamespace),
+    }
     for (const reflector of this.#reflectors) this.#startIfWanted(reflector)
   }
 

@@ -16,11 +16,11 @@ import { announcedMirrors, browserFetch } from './browser-fetch'
 import { consentStateOf } from './consent-state'
 import { gitHubGet, repositoryRoutes } from './github-fetch'
 import {
-  type PromptAnswer,
   ask,
   type ConsentQuestion,
   downloadPromptsStore,
   type FileQuestion,
+  type PromptAnswer,
 } from './prompts'
 
 export interface PageDownload {

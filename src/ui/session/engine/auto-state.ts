@@ -1,6 +1,6 @@
 // The page's side of Auto: whether it applies, and what the engine is holding or skipping.
 
-import type { AutoState, Beat } from '#engine/lab/explanations/auto'
+import type { AutoPause, AutoState } from '#engine/lab/explanations/auto'
 import { allowsAuto } from '#teaching/lessons/play/pacing'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
@@ -30,8 +30,8 @@ export const userInputStore = pageStore(() => ({
 
 export const autoOf = ({ lab }: Session): AutoState => lab.get()?.auto ?? {}
 
-/** Returns the beat for which the clock is held. Undefined while explanations are hidden. */
-export function useBeat(): Beat | undefined {
+/** Returns the auto-pause for which the clock is held. Undefined while explanations are hidden. */
+export function useAutoPause(): AutoPause | undefined {
   const isHidden = spoilersStore.use(hidesExplanations)
-  return useLab((lab) => (isHidden ? undefined : lab?.auto?.beat), [isHidden])
+  return useLab((lab) => (isHidden ? undefined : lab?.auto?.autoPause), [isHidden])
 }

@@ -60,7 +60,7 @@ export interface Editor {
   /**
    * Opens text for a waiting program. Returns the function to call when the program stops waiting.
    */
-  openAwaited(text: AwaitedText): () => void
+  openCommandEdit(text: CommandEditText): () => void
 
   /** The tabs that appear as files on the user's computer. */
   files(): readonly (NamedText & { readonly chart?: string; readonly app?: string })[]
@@ -132,7 +132,7 @@ export interface FoundField {
 }
 
 /** Text that a program in a terminal has opened in the editor, and waits for the user to save. */
-export interface AwaitedText extends NamedText {
+export interface CommandEditText extends NamedText {
   /**
    * Whether the file being edited is also a regular editor tab. That tab stays open after the
    * terminal command resumes.

@@ -3,7 +3,7 @@ import { type PageStorage, storageInBrowser, storageOfExample } from '../../base
 import type { Editor, Features, StageCommands } from './features'
 import { StateOwner } from './owner'
 import type { Run } from './run'
-import type { SessionCapabilities, Session } from './session'
+import type { Session, SessionCapabilities } from './session'
 
 export interface PageOptions {
   readonly startEngine: StartEngine

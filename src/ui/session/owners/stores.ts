@@ -3,9 +3,9 @@
 import { createStore, type ExtractState, type StoreApi, useStore } from 'zustand'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { SettingName, Settings } from '../../base/saved-data'
-import { derive, type DataSource } from '../sources/derive'
+import { type DataSource, derive } from '../sources/derive'
 import { usePage, useRun, useSession } from './contexts'
-import type { ValueDefinition, StateOwner } from './owner'
+import type { StateOwner, ValueDefinition } from './owner'
 import type { Page } from './page'
 import type { Run } from './run'
 import type { Session } from './session'
@@ -81,7 +81,10 @@ export function homeStore<T>(init: Init<Page, T>, start?: Start<Page, T>): Store
 }
 
 /** Defines a read-only store that is derived from others of the page. It notifies only of changes. */
-export function computedStore<T>(sources: ((page: Page) => DataSource)[], compute: (page: Page) => T) {
+export function computedStore<T>(
+  sources: ((page: Page) => DataSource)[],
+  compute: (page: Page) => T,
+) {
   const create = (page: Page): ReadOnlyStore<T> => {
     const stores = sources.map((source) => source(page))
     const value = derive(stores, () => compute(page))

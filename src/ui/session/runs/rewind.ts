@@ -1,6 +1,6 @@
 // A rewind shows an earlier moment of a run in a second session, while the present one is paused.
 import type { RecordingPlan } from '#engine/lab/runs/moment'
-import { type RunInput, isSpeed, type RunHistory } from '#engine/lab/runs/run'
+import { isSpeed, type RunHistory, type RunInput } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import type { ClockSpeed } from '../engine/clock-mode'
 import { openSession } from '../open-session'

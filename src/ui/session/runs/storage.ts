@@ -23,7 +23,7 @@ import {
 import type { KubeObject } from '#engine/api/object'
 import type { Build } from '#engine/lab/runs/build'
 import type { FinalState, RunOutcome } from '#engine/lab/runs/outcome'
-import type { RunInput, RunHistory } from '#engine/lab/runs/run'
+import type { RunHistory, RunInput } from '#engine/lab/runs/run'
 import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey, storageName } from '../../base/saved-data'

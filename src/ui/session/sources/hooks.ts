@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine/api/object'
 import type { LabState } from '#engine/lab/state'
 import type { ObjectTable } from '../objects/table'
 import { useSession } from '../owners/contexts'
-import { type Derived, derive, type DataSource } from './derive'
+import { type DataSource, type Derived, derive } from './derive'
 
 /** Reads one object from a table, and re-renders only when that object changes. */
 export function useObject<T extends KubeObject>(table: ObjectTable<T>, key: string): T | undefined {

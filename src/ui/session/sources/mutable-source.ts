@@ -1,4 +1,4 @@
-import type { Derived, DataSource } from './derive'
+import type { DataSource, Derived } from './derive'
 import { shareStructure } from './structural-sharing'
 
 /** The version and the listeners of a source. A subclass calls `notify` after each change. */

@@ -9,5 +9,5 @@ it('keeps the identity of equal parts', () => {
 })
 
 it('notices a field that has made way for an undefined one', () => {
-  expect(shareStructure({ beat: 1 }, { wait: undefined })).toStrictEqual({ wait: undefined })
+  expect(shareStructure({ autoPause: 1 }, { wait: undefined })).toStrictEqual({ wait: undefined })
 })

@@ -39,7 +39,7 @@ export interface NarratorMessage {
   readonly more?: string | undefined
   /** The kind of a result, for `data-outcome`. */
   readonly outcome?: string | undefined
-  /** The narrator's second place: what is wrong now. `action` is then its action. */
+  /** The narrator's problem line: what is wrong now. `action` is then its action. */
   readonly problem?: Pick<NarratorMessage, 'tone' | 'text' | 'detail'> | undefined
   readonly action?: MessageAction | undefined
   /** A second button, such as one that corrects the guess on which the problem rests. */

@@ -25,7 +25,10 @@ export interface ObjectCard extends MapCard {
   /** The first broken reference to the object. Undefined if there is none. */
   readonly problem: GraphProblem | undefined
   /** The objects that this card shows in place of their own cards. Only a compact map has it. */
-  readonly folded?: { readonly services: readonly FoldedObject[]; readonly marks: readonly FoldedObject[] }
+  readonly folded?: {
+    readonly services: readonly FoldedObject[]
+    readonly marks: readonly FoldedObject[]
+  }
 }
 
 /** A folded object on one workload's card. */

@@ -16,7 +16,7 @@ import { useValue } from '../../session/sources/hooks'
 import { requestCounts } from '../requests/flow-context'
 import type { ObjectCard } from './app-map'
 import { useLiveObject } from './card-parts'
-import { requiredCalls, sufferingIn, TROUBLE_WORDS, type MapTrouble, unresolvedIn } from './trouble'
+import { type MapTrouble, requiredCalls, sufferingIn, TROUBLE_WORDS, unresolvedIn } from './trouble'
 
 const NO_ROWS: readonly WorkloadRow[] = []
 

@@ -6,7 +6,7 @@ import { useWorkloadQueue } from '../../kinds/load/bottlenecks'
 import { WorkloadMark } from '../../marks/workload-mark'
 import { StageGroup } from '../stage-item'
 import { useCardAttributes } from './card-parts'
-import { TROUBLE_WORDS, type MapTrouble } from './trouble'
+import { type MapTrouble, TROUBLE_WORDS } from './trouble'
 
 const TROUBLES = {
   down: { Icon: CircleX, title: 'No pod of this workload can serve requests.' },

@@ -38,7 +38,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
   return (
     <>
       {cardsOf(model.clients, ClientCard)}
-      <Card rect={layout.components && layout.apiDoor} isMagnified>
+      <Card rect={layout.components && layout.apiEndpoint} isMagnified>
         <ControlPlaneCard />
       </Card>
       {cardsOf(model.balancers, BalancerCard)}

@@ -27,7 +27,7 @@ const TEXT_SPACING = 44
 /** The card for a real cluster's control plane. What is between it and the client is unknown. */
 export const ControlPlaneCard = memo(function ControlPlaneCard() {
   const text = useControlPlaneText()
-  const { apiDoor, magnification } = useStageContext().layout
+  const { apiEndpoint, magnification } = useStageContext().layout
   return (
     <div
       className="card entrance"
@@ -37,7 +37,7 @@ export const ControlPlaneCard = memo(function ControlPlaneCard() {
     >
       <ServerCog size={15} aria-hidden className="text-accent" />
       <span className="client-name text-xs text-muted">
-        {shorten(`The control plane ${text}`, apiDoor!.width / magnification - TEXT_SPACING)}
+        {shorten(`The control plane ${text}`, apiEndpoint!.width / magnification - TEXT_SPACING)}
       </span>
     </div>
   )

@@ -135,7 +135,10 @@ function Content({ facts, isAmongWorkers, detail = 1 }: Props & { readonly facts
 }
 
 /** A state that doesn't fit beside the name begins the status line, unless it reports no trouble. */
-function withState(status: MachineWords | undefined, state: MachineWords | undefined): MachineWords | undefined {
+function withState(
+  status: MachineWords | undefined,
+  state: MachineWords | undefined,
+): MachineWords | undefined {
   if (!state || state.tone === 'green') return status
   const both = status?.texts.map((text) => `${state.texts.at(-1)} · ${text}`) ?? []
   return { ...state, ...status, texts: [...both, ...state.texts] }

@@ -88,7 +88,10 @@ export function machineState(
   return isWorker || view.physical === 'unknown' ? words('green', 'Ready') : undefined
 }
 
-export function machineStatus(facts: MachineFacts, signals: MachineSignals): MachineWords | undefined {
+export function machineStatus(
+  facts: MachineFacts,
+  signals: MachineSignals,
+): MachineWords | undefined {
   const { machine, view } = facts
   const { heartbeat, pressure, hiddenFault, leadership, side } = signals
   const isWorker = machine.role === 'worker' || machine.runsWorkloads

@@ -10,7 +10,7 @@ import { originOf } from './origin'
 
 const StopMark = lazyComponent(() => import('./stop-mark'))
 
-/** The API's door, unless a load balancer or a real control plane is that door, and a request that stopped. */
+/** The API's edge port, unless a load balancer or a real control plane is that edge port, and a request that stopped. */
 export function ClusterEdge() {
   const { model, layout } = useStageContext()
   const stopped = useValue(stoppedAddressOf(useSession()))
@@ -25,7 +25,7 @@ export function ClusterEdge() {
   return (
     <>
       {isDirect && (
-        <Card rect={layout.apiDoor} isMagnified>
+        <Card rect={layout.apiEndpoint} isMagnified>
           <p
             className="card door"
             data-testid="door"

@@ -15,10 +15,10 @@ export default function StopMark({
   readonly you: Rect
   readonly address: string
 }) {
-  const { edge, apiDoor, width, height } = useStageContext().layout
+  const { edge, apiEndpoint, width, height } = useStageContext().layout
   const start = { x: you.x + TEXT_GAP, y: you.y + you.height }
   const end = { ...start, y: edge!.y + ABOVE_EDGE }
-  const room = (apiDoor?.x ?? width) - end.x - TEXT_GAP
+  const room = (apiEndpoint?.x ?? width) - end.x - TEXT_GAP
   const text = firstFitting([`no route to ${address}`, 'no route'], room)
   return (
     <svg className="placed wires fault-wires" width={width} height={height} data-testid="edge-stop">

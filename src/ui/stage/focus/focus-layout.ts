@@ -202,7 +202,7 @@ function place(input: FocusInput, fit: Fit): StageLayout {
     edge: input.hasEdge
       ? edgeRect(width, insideTop, trafficBottom > insideBottom ? insideBottom : height)
       : undefined,
-    apiDoor: top.apiDoor,
+    apiEndpoint: top.apiEndpoint,
     clientWire: top.clientWire,
     hasMasterNames: true,
     workerMasters: input.workerMasters,

@@ -131,13 +131,13 @@ function gridIn({ left, right, m }: RowGeometry, count: number) {
 }
 
 /** The plane's name has the left column or, if the masters need that, the line above them. */
-function placeLabel({ left, m }: RowGeometry, control: Rect, { apiDoor }: TopRow): Rect {
-  const doorLeft = apiDoor?.x ?? Number.POSITIVE_INFINITY
+function placeLabel({ left, m }: RowGeometry, control: Rect, { apiEndpoint }: TopRow): Rect {
+  const edgePortLeft = apiEndpoint?.x ?? Number.POSITIVE_INFINITY
   if (left === MARGIN) {
-    const width = Math.min(doorLeft, control.width) - MARGIN
+    const width = Math.min(edgePortLeft, control.width) - MARGIN
     return { x: MARGIN, y: control.y + m, width, height: LABEL_LINE * m }
   }
-  const width = Math.min(left, doorLeft) - GAP - MARGIN
+  const width = Math.min(left, edgePortLeft) - GAP - MARGIN
   return { x: MARGIN, y: control.y, width, height: control.height }
 }
 

@@ -68,7 +68,11 @@ function areaBelow(worker: string, { machines, hasDisks, density }: StageLayout)
 }
 
 /** Places disks side by side. If they don't all fit, those with problems keep their cards. */
-function placeInArea(disks: readonly DiskItem[], area: Rect, worker?: string): readonly PlacedDisk[] {
+function placeInArea(
+  disks: readonly DiskItem[],
+  area: Rect,
+  worker?: string,
+): readonly PlacedDisk[] {
   const m = worker ? 1 : area.height / DISK_HEIGHT
   const widthMin = worker ? WIDTH_MIN : UNATTACHED_WIDTH_MIN
   const countIn = (width: number) => Math.max(1, Math.floor((width / m + GAP) / (widthMin + GAP)))

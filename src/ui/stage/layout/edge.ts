@@ -1,4 +1,4 @@
-// The cluster's edge is a rectangle. Wires from the cards outside it cross it only at doors.
+// The cluster's edge is a rectangle. Wires from the cards outside it cross it only at edge ports.
 
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
@@ -7,9 +7,9 @@ import type { StageLayout } from './stage-layout'
 
 type Layout = Pick<StageLayout, 'width' | 'edge' | 'density' | 'rows' | 'magnification'>
 
-/** The padding of a door, on both sides together. It must match edge.css. */
+/** The padding of an edge port, on both sides together. It must match edge.css. */
 const DOOR_PADDING = 14
-/** A door may be wider than a narrower card, up to this width. */
+/** An edge port may be wider than a narrower card, up to this width. */
 const DOOR_WIDTH_MIN = 110
 
 export function edgeRect(width: number, top: number, bottom: number): Rect {
@@ -22,18 +22,18 @@ export function isOutside({ edge }: Layout, card: Rect): boolean {
 }
 
 /** Returns where the wires of Visitors or of a cloud's load balancer cross the edge. */
-export function doorOf({ edge, rows }: Layout, card: Rect): Point {
+export function edgePortOf({ edge, rows }: Layout, card: Rect): Point {
   const { y, height } = edge!
   return rows ? { x: rows.entryX, y } : { x: centre(card).x, y: y + height }
 }
 
-/** Returns the room for the door of a card outside the edge, which holds `text`. */
-export function doorRect(layout: Layout, card: Rect, text: string): Rect {
-  const { x, y } = doorOf(layout, card)
+/** Returns the room for the edge port of a card outside the edge, which holds `text`. */
+export function edgePortRect(layout: Layout, card: Rect, text: string): Rect {
+  const { x, y } = edgePortOf(layout, card)
   const m = layout.magnification
   const widthMax = layout.rows ? TOP_DOOR_WIDTH : Math.max(card.width, DOOR_WIDTH_MIN * m)
   const width = Math.min((estimateWidth(text) + DOOR_PADDING) * m, widthMax)
-  const height = SPACING[layout.density].door * m
+  const height = SPACING[layout.density].edgePort * m
   const left = Math.min(x - width / 2, layout.width - EDGE_MARGIN - width)
   return { x: left, y: y - height / 2, width, height }
 }

@@ -126,7 +126,7 @@ interface PlacedTraffic extends TrafficLayout {
 /** Places the cards. Each row is centered below the workers, except for DNS, which stays at the left. */
 export function placeTraffic(input: TrafficInput, geometry: RowGeometry): PlacedTraffic {
   const { m, density } = geometry
-  const { service, serviceGap, door, padding } = SPACING[density]
+  const { service, serviceGap, edgePort, padding } = SPACING[density]
   const rows = rowsOf(input, geometry)
   const cards = new Map<string, Rect>()
   if (input.dns)
@@ -161,9 +161,9 @@ export function placeTraffic(input: TrafficInput, geometry: RowGeometry): Placed
   for (const row of inside) placeRow(row, row === inside[0] ? bottom : bottom + serviceGap * m)
 
   const outside = rows.find(({ isOutside }) => isOutside)
-  const aboveDoor = outside ? padding + door / 2 + 2 : input.hasEdge ? padding : 0
-  const insideBottom = bottom + Math.max(aboveDoor, input.isBare ? 0 : NAME_LINE[density]) * m
-  if (outside) placeRow(outside, insideBottom + (door / 2 + padding) * m)
+  const aboveEdgePort = outside ? padding + edgePort / 2 + 2 : input.hasEdge ? padding : 0
+  const insideBottom = bottom + Math.max(aboveEdgePort, input.isBare ? 0 : NAME_LINE[density]) * m
+  if (outside) placeRow(outside, insideBottom + (edgePort / 2 + padding) * m)
   const objects = new Set([input.dns, ...input.services, ...(input.entryPoints ?? [])])
   return {
     services: new Map([...cards].filter(([key]) => objects.has(key))),

@@ -19,7 +19,7 @@ interface Spacing {
   /** The height of a card with one line of text. */
   readonly line: number
   /** The height of a card that lies on the cluster's edge. */
-  readonly door: number
+  readonly edgePort: number
   /** The gap between the load balancer and the masters. */
   readonly wireRow: number
   /** The height of the line with a machine's name. */
@@ -40,8 +40,8 @@ interface Spacing {
 
 // biome-ignore format: one row per density
 export const SPACING: { readonly [density in Density]: Spacing } = {
-  roomy: { padding: 8, line: 28, door: 24, wireRow: 14, head: 36, componentRow: 25, lane: 30, disk: 24, diskCable: 6, channel: 34, service: 32, serviceGap: 18 },
-  tight: { padding: 4, line: 24, door: 20, wireRow: 8, head: 26, componentRow: 21, lane: 19, disk: 20, diskCable: 3, channel: 20, service: 26, serviceGap: 10 },
+  roomy: { padding: 8, line: 28, edgePort: 24, wireRow: 14, head: 36, componentRow: 25, lane: 30, disk: 24, diskCable: 6, channel: 34, service: 32, serviceGap: 18 },
+  tight: { padding: 4, line: 24, edgePort: 20, wireRow: 8, head: 26, componentRow: 21, lane: 19, disk: 20, diskCable: 3, channel: 20, service: 26, serviceGap: 10 },
 }
 
 /** A narrower stage is laid out for a phone. */
@@ -96,7 +96,7 @@ export function estimateWidth(text: string): number {
 
 /** The distance from the stage's sides to the cluster's edge. */
 export const EDGE_MARGIN = 10
-/** The most room for the visitors' door in the top edge. */
+/** The most room for the visitors' edge port in the top edge. */
 export const TOP_DOOR_WIDTH = 132
 
 /** The gap between two rows of pods. */

@@ -67,7 +67,7 @@ export interface StageInput extends TrafficInput {
 export interface StageLayout
   extends TrafficLayout,
     WorkloadCards,
-    Pick<TopRow, 'apiDoor' | 'clientWire' | 'provider'> {
+    Pick<TopRow, 'apiEndpoint' | 'clientWire' | 'provider'> {
   /** What the machines of each role show under a focus. Undefined in tiles and rows. */
   readonly tiers?: readonly PlacedTier[]
   /** Undefined unless each workload has a row. */

@@ -55,8 +55,8 @@ export function layOutTiles(given: StageInput, scaleMax = Number.POSITIVE_INFINI
   }
   const button = { x: right - ADD_WORKER_WIDTH * m, width: ADD_WORKER_WIDTH * m }
   const name = { x: MARGIN, y: nameTop, height: NAME_LINE.tight * m }
-  const doors = [...traffic.trafficCards.values()].filter(({ y }) => y > insideBottom)
-  const nameEnd = Math.min(button.x, ...doors.map(({ x }) => x))
+  const edgePorts = [...traffic.trafficCards.values()].filter(({ y }) => y > insideBottom)
+  const nameEnd = Math.min(button.x, ...edgePorts.map(({ x }) => x))
   return {
     ...control,
     ...traffic,

@@ -1,4 +1,4 @@
-// Lays out the top of the stage: the cards outside the cluster, and the API's door on its edge.
+// Lays out the top of the stage: the cards outside the cluster, and the API's edge port on its edge.
 
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
@@ -30,10 +30,10 @@ export interface TopRow {
   readonly machines: ReadonlyMap<string, Rect>
   /**
    * Where requests to the API enter: the first load balancer, a real cluster's control plane, or a
-   * plain door. Undefined if the wires to the masters begin at You.
+   * plain edge port. Undefined if the wires to the masters begin at You.
    */
-  readonly apiDoor: Rect | undefined
-  /** The wire from You to `apiDoor`. Empty if either is absent. */
+  readonly apiEndpoint: Rect | undefined
+  /** The wire from You to `apiEndpoint`. Empty if either is absent. */
   readonly clientWire: readonly Point[]
   readonly provider: Rect | undefined
   /** Undefined unless Visitors stand in this row. */
@@ -52,25 +52,27 @@ const BALANCER_WIDTH = { min: 156, max: 250 }
 const WITH_SLIDER_WIDTH = 400
 const PLANE_NAME_WIDTH = 96
 const PLAIN_DOOR_WIDTH = 92
-/** The length of the wire from You to the door, if the row has room. */
+/** The length of the wire from You to the edge port, if the row has room. */
 const WIRE_LENGTH = 130
 /** A wire needs this much room to turn. */
 const TURN = 12
 
 export function placeTopRow(input: Input, row: RowGeometry): TopRow {
   const { m, density } = row
-  const { line, door } = SPACING[density]
+  const { line, edgePort } = SPACING[density]
   const y = row.y + (density === 'roomy' ? 4 : 2) * m
   const height = line * m
   const start = input.isBare || row.width / m < PHONE_WIDTH ? MARGIN : SWITCH_WIDTH * m
-  const doorLevel = input.hasEdge ? { y: y + height + m, height: door * m } : { y, height }
-  const doors = placeDoors(input, row, doorLevel)
-  const [apiDoor] = doors
+  const edgePortLevel = input.hasEdge ? { y: y + height + m, height: edgePort * m } : { y, height }
+  const edgePorts = placeEdgePorts(input, row, edgePortLevel)
+  const [apiEndpoint] = edgePorts
   const [client] = input.clients
 
-  // The cards at the right end leave room for You and, if they are level with it, for the door.
-  const doorsEnd = input.hasEdge ? 0 : Math.max(0, ...doors.map(({ x, width }) => x + width))
-  const floor = Math.max(start + CLIENT_WIDTH.min * m, doorsEnd) + GAP
+  // The cards at the right end leave room for You and, if they are level with it, for the edge port.
+  const edgePortsEnd = input.hasEdge
+    ? 0
+    : Math.max(0, ...edgePorts.map(({ x, width }) => x + width))
+  const floor = Math.max(start + CLIENT_WIDTH.min * m, edgePortsEnd) + GAP
   let end = row.width - EDGE_MARGIN
   const takeFromEnd = ({ min, max }: typeof CLIENT_WIDTH, reserved = 0): Rect => {
     const room = end - Math.max(floor + reserved, middleOf(row) + 2 * TURN)
@@ -86,29 +88,29 @@ export function placeTopRow(input: Input, row: RowGeometry): TopRow {
   const visitors = input.hasTopVisitors ? takeFromEnd(visitorsWidth, providerRoom) : undefined
   const provider = input.hasProvider ? takeFromEnd(PROVIDER_WIDTH) : undefined
 
-  const clientEnd = apiDoor && !input.hasEdge ? apiDoor.x - 2 * TURN : end
+  const clientEnd = apiEndpoint && !input.hasEdge ? apiEndpoint.x - 2 * TURN : end
   const width =
     (clientEnd - start >= CLIENT_WIDTH.max * m ? CLIENT_WIDTH.max : CLIENT_WIDTH.min) * m
-  const wanted = middleOf(row) - (apiDoor ? WIRE_LENGTH * m + width : width / 2)
+  const wanted = middleOf(row) - (apiEndpoint ? WIRE_LENGTH * m + width : width / 2)
   const you = { x: Math.min(clientEnd - width, Math.max(start, wanted)), y, width, height }
-  const isEmpty = !client && !apiDoor && !provider
-  const bottom = apiDoor ? apiDoor.y + apiDoor.height : isEmpty ? y : y + height + GAP
+  const isEmpty = !client && !apiEndpoint && !provider
+  const bottom = apiEndpoint ? apiEndpoint.y + apiEndpoint.height : isEmpty ? y : y + height + GAP
   return {
     machines: new Map([
       ...(client ? [[client, you] as const] : []),
-      ...input.balancers.map((id, index) => [id, doors[index]!] as const),
+      ...input.balancers.map((id, index) => [id, edgePorts[index]!] as const),
     ]),
-    apiDoor,
-    clientWire: client && apiDoor ? routeToDoor(you, apiDoor, end) : [],
+    apiEndpoint,
+    clientWire: client && apiEndpoint ? routeToEdgePort(you, apiEndpoint, end) : [],
     provider,
     visitors,
-    insideTop: apiDoor || visitors ? doorLevel.y + doorLevel.height / 2 : bottom,
-    bottom: visitors ? doorLevel.y + doorLevel.height : bottom,
+    insideTop: apiEndpoint || visitors ? edgePortLevel.y + edgePortLevel.height / 2 : bottom,
+    bottom: visitors ? edgePortLevel.y + edgePortLevel.height : bottom,
   }
 }
 
-/** The doors are centered above the masters, unless the visitors' door needs that room. */
-function placeDoors(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 'height'>): Rect[] {
+/** The edge ports are centered above the masters, unless the visitors' edge port needs that room. */
+function placeEdgePorts(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 'height'>): Rect[] {
   const { balancers, clients, components, hasEdge, hasProvider, hasTopVisitors } = input
   const count = Math.max(balancers.length, Number(!!(components || (hasEdge && clients[0]))))
   const besideClient = hasEdge ? 0 : CLIENT_WIDTH.min + 2 * TURN
@@ -131,14 +133,14 @@ function placeDoors(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 'hei
   }))
 }
 
-/** Routes the wire from You to the door. It stays left of `end`, where the other cards begin. */
-function routeToDoor(you: Rect, door: Rect, end: number): readonly Point[] {
+/** Routes the wire from You to the edge port. It stays left of `end`, where the other cards begin. */
+function routeToEdgePort(you: Rect, edgePort: Rect, end: number): readonly Point[] {
   const start = { x: you.x + you.width, y: centre(you).y }
-  if (door.y === you.y) return [start, centre(door)]
-  const { x } = centre(door)
-  if (start.x + TURN <= x && x <= end) return [start, { ...start, x }, { x, y: door.y }]
+  if (edgePort.y === you.y) return [start, centre(edgePort)]
+  const { x } = centre(edgePort)
+  if (start.x + TURN <= x && x <= end) return [start, { ...start, x }, { x, y: edgePort.y }]
   const below = clamp(x, { min: you.x + TURN, max: start.x - TURN })
-  const y = door.y + door.height / 4
+  const y = edgePort.y + edgePort.height / 4
   return [
     { x: below, y: you.y + you.height },
     { x: below, y },

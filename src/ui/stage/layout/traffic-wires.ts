@@ -3,7 +3,7 @@
 import { centre, type Point, type Rect } from '../../base/rect'
 import type { StageEdge } from '../surface/surface-geometry'
 import { CELL_GAP } from './cell-grid'
-import { doorOf, isOutside } from './edge'
+import { edgePortOf, isOutside } from './edge'
 import { curveBetween } from './polyline'
 import { CARD_PADDING, FOOT_LINE, GAP, MARGIN, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
@@ -175,13 +175,13 @@ function climb(layout: StageLayout, start: Point, { track, level }: WireRun): Po
   return [...points, { x, y: level }]
 }
 
-/** Climbs from a card's top at `x`. From outside the edge, it first passes the card's door. */
+/** Climbs from a card's top at `x`. From outside the edge, it first passes the card's edge port. */
 function climbFrom(layout: StageLayout, card: Rect, x: number, run: WireRun): Point[] {
   if (!isOutside(layout, card)) return climb(layout, { x, y: card.y }, run)
-  const door = doorOf(layout, card)
+  const edgePort = edgePortOf(layout, card)
   return [
-    { ...door, y: card.y },
-    ...climb(layout, { ...door, y: door.y - SPACING[layout.density].door / 2 }, run),
+    { ...edgePort, y: card.y },
+    ...climb(layout, { ...edgePort, y: edgePort.y - SPACING[layout.density].edgePort / 2 }, run),
   ]
 }
 

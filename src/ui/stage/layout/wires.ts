@@ -28,16 +28,16 @@ export function downWire(from: Rect, to: Rect, row: number): readonly Point[] {
   ]
 }
 
-/** Routes a wire from the API's door to a master. Wires to hosted masters start below their curtain. */
-export function entranceWire(layout: StageLayout, door: Rect, master: Rect): readonly Point[] {
+/** Routes a wire from the API's edge port to a master. Wires to hosted masters start below their curtain. */
+export function entranceWire(layout: StageLayout, edgePort: Rect, master: Rect): readonly Point[] {
   const { curtain, magnification, density } = layout
   const gap = SPACING[density].wireRow * magnification
   if (layout.workerMasters) {
     const [top, ...rest] = heartbeatPath(layout, master).toReversed() as [Point, ...Point[]]
-    const { x } = centre(door)
-    return [{ x, y: door.y + door.height }, { x, y: top.y }, top, ...rest]
+    const { x } = centre(edgePort)
+    return [{ x, y: edgePort.y + edgePort.height }, { x, y: top.y }, top, ...rest]
   }
-  const from = curtain ? { ...curtain, x: door.x, width: door.width } : door
+  const from = curtain ? { ...curtain, x: edgePort.x, width: edgePort.width } : edgePort
   // Above the first row of masters, there may be room for the control plane's label.
   const space = master.y - from.y - from.height
   const isFirstRow = space > gap && space < gap + master.height

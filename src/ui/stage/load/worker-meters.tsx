@@ -43,7 +43,8 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
     [podsByNode, id],
   )
   const fuller = hasOomKill || memoryShare > cpuShare ? 'memory' : 'cpu'
-  const percentOf = (amounts: PodMetricsUsage) => Math.round((100 * amounts[fuller]) / (total[fuller] || 1))
+  const percentOf = (amounts: PodMetricsUsage) =>
+    Math.round((100 * amounts[fuller]) / (total[fuller] || 1))
   const meter = (kind: 'requested' | 'used', amounts: PodMetricsUsage) => (
     <span
       className="tabular-nums"

@@ -183,7 +183,7 @@ function paintProvider(target: PaintTarget, { layout, controlPlaneText }: Overvi
   const cards = [
     [layout.provider, 'cloud'],
     [layout.curtain, 'control plane'],
-    [layout.components && layout.apiDoor, `The control plane ${controlPlaneText}`],
+    [layout.components && layout.apiEndpoint, `The control plane ${controlPlaneText}`],
   ] as const
   for (const [rect, name] of cards) {
     if (!rect) continue

@@ -82,7 +82,10 @@ export function statusOf(entry: ShownPod, load: PodLoad = {}): PodStatusText {
 }
 
 /** The status of a pod whose machine is off or silent. */
-function lostStatus({ pod, view, mark }: ShownPod, { evictedIn, hidesCause }: PodLoad): PodStatusText {
+function lostStatus(
+  { pod, view, mark }: ShownPod,
+  { evictedIn, hidesCause }: PodLoad,
+): PodStatusText {
   if (hidesCause) return { texts: [view.word] }
   if (mark === 'replaced') return { texts: ['lost, replaced', 'replaced'] }
   if (evictedIn) return amber(`evicted in ${evictedIn}`, evictedIn)

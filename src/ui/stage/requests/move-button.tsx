@@ -18,7 +18,7 @@ export function useGoneText(stream: TrafficState | undefined): string | undefine
   return isFailing ? `${gone.part} gone` : undefined
 }
 
-/** Offers the new address of the visitors' entrance, or else that of the app's front door. */
+/** Offers the new address of the visitors' entrance, or else that of the app's main entrance. */
 export function MoveButton({ stream: { name, url } }: { readonly stream: TrafficState }) {
   const session = useSession()
   const owner = useValue(goneAddressesOf(session))[url]?.owner

@@ -77,7 +77,7 @@ export function VisitorsCard({ openStyle, hasSlider }: Props) {
   const goneText = useGoneText(stream)
   if (!visit) return null
 
-  // Whether the front door works shows in the visits themselves, a moment later.
+  // Whether the main entrance works shows in the visits themselves, a moment later.
   const isAhead =
     allDown &&
     stream?.ended.failed === 0 &&

@@ -4,7 +4,7 @@ import { subjectOfPath } from '../../session/objects/object-path'
 import { HEADING_HEIGHT } from '../namespaces/heading-items'
 import type { StageContextValue } from '../stage-context'
 import { chainRects } from '../workloads/card-form'
-import { type WorkloadChain, type Chip, labelOf } from '../workloads/workload-chains'
+import { type Chip, labelOf, type WorkloadChain } from '../workloads/workload-chains'
 
 /** The ids of the buttons that scroll the rows. */
 export const [ROWS_ABOVE, ROWS_BELOW] = ['rows-above', 'rows-below']

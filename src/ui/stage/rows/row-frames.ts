@@ -16,7 +16,10 @@ export interface Framing {
 }
 
 /** The rows without a frame come first. Rows of several namespaces always get frames. */
-export function frameRows(rows: readonly StageRow[], { namespaces, isOpen }: Framing): readonly StageRow[] {
+export function frameRows(
+  rows: readonly StageRow[],
+  { namespaces, isOpen }: Framing,
+): readonly StageRow[] {
   const hasNoFrame = ({ namespace }: StageRow) =>
     !namespace || (isProxyNamespace(namespace) && !namespaces.includes(namespace))
   const byNamespace = groupBy(

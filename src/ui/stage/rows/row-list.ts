@@ -1,8 +1,8 @@
-// Lists the rows of an app, from its front door along its calls.
+// Lists the rows of an app, from its main entrance along its calls.
 
 import type { Service } from '#engine/api/generated/core-v1'
 import { keyOf, splitKey } from '#engine/api/object'
-import { nameScore } from '#engine/lab/entrances/front-door'
+import { nameScore } from '#engine/lab/entrances/main-entrance'
 import { groupBy } from '#engine/std/group-by'
 import type { GraphEdge, GraphNode } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
@@ -14,7 +14,7 @@ import { type Derived, derive } from '../../session/sources/derive'
 import { incomingOf } from '../../session/work/editor-link'
 import { type Pair, successorsIn, traverse } from '../app/layout/order'
 import type { StageViews } from '../stage-model'
-import { barePodsIn, isProxyNamespace, LASTING_KINDS, type StageRow, rowIdOf } from './row'
+import { barePodsIn, isProxyNamespace, LASTING_KINDS, rowIdOf, type StageRow } from './row'
 import { chainsByRow } from './row-chips'
 import { frameRows } from './row-frames'
 import { rowScrollStore } from './row-view'
@@ -49,8 +49,8 @@ function sortIds({ workloads, services, links, selections }: AppOutline): readon
   const scoreOf = ({ key, isExposed }: AppOutline['services'][number]) =>
     EXPOSED_SCORE * (isExposed ? 2 : Number(!called.has(serviceId(key)))) +
     nameScore(splitKey(key).name)
-  const doors = services.toSorted((a, b) => scoreOf(b) - scoreOf(a) || (a.key < b.key ? -1 : 1))
-  const roots = [...doors.map(({ key }) => serviceId(key)), ...workloads.toSorted()]
+  const edgePorts = services.toSorted((a, b) => scoreOf(b) - scoreOf(a) || (a.key < b.key ? -1 : 1))
+  const roots = [...edgePorts.map(({ key }) => serviceId(key)), ...workloads.toSorted()]
   const selected = successorsIn(selections)
   // The workloads of one Service are neighbors, so that its card can span them.
   const ids = traverse(roots, successorsIn(links.toSorted())).flat()

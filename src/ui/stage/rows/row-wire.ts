@@ -43,7 +43,7 @@ export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readon
 
 const isAtTop = ({ edge }: StageLayout, card: Rect): boolean => card.y < edge!.y
 
-/** Routes from Visitors or their load balancer through the door, down to just above the rows. */
+/** Routes from Visitors or their load balancer through the edge port, down to just above the rows. */
 function fromTop({ rows, trafficTop }: StageLayout, card: Rect): Point[] {
   return [card.y + card.height, trafficTop - ABOVE_ROWS].map((y) => ({ x: rows!.entryX, y }))
 }

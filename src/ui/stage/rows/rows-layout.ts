@@ -246,7 +246,7 @@ function placeCorners({ width, height, top, labelWidth, cardWidth, control, dens
 
 function place(input: RowsInput, plan: Plan): StageLayout {
   const { width, height, scale, density, workersTop, top, workerWidth, isSlim, fitsAll } = plan
-  const { padding, door, lane } = SPACING[density]
+  const { padding, edgePort, lane } = SPACING[density]
   const { bottom, insideTop, visitors: topVisitors, ...control } = plan.control
   const left = MARGIN + plan.labelWidth + COLUMN_GAP
   const lefts = input.workers.map((_, index) => left + index * (workerWidth + COLUMN_GAP))
@@ -256,10 +256,11 @@ function place(input: RowsInput, plan: Plan): StageLayout {
   const { dns, visitors, moreChips, addWorker, trafficLabel, ...corners } = placeCorners(plan)
   if (input.dns && plan.hasFoot) cards.set(input.dns, dns)
   const services = new Map(cards)
-  // The visitors' load balancer is their door. The provider's details list the others.
+  // The visitors' load balancer is their edge port. The provider's details list the others.
   const [balancer] = input.cloudBalancers ?? []
-  const onEdge = { x: width - EDGE_MARGIN - TOP_DOOR_WIDTH, y: insideTop - door / 2 }
-  if (balancer) cards.set(balancerKey(balancer), { ...onEdge, width: TOP_DOOR_WIDTH, height: door })
+  const onEdge = { x: width - EDGE_MARGIN - TOP_DOOR_WIDTH, y: insideTop - edgePort / 2 }
+  if (balancer)
+    cards.set(balancerKey(balancer), { ...onEdge, width: TOP_DOOR_WIDTH, height: edgePort })
   const hasInsideVisitors = input.hasVisitors && !input.areVisitorsOutside
   if (input.hasVisitors) cards.set(VISITORS, hasInsideVisitors ? visitors : topVisitors!)
   return {

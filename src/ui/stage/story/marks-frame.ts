@@ -1,4 +1,4 @@
-// What the marks of Explain and of a beat share.
+// What the marks of Explain and of an auto-pause share.
 import { useViewport } from '@xyflow/react'
 import { useCallback, useRef } from 'react'
 import type { SurfaceGeometry } from '../surface/surface-geometry'

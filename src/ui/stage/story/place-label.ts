@@ -1,4 +1,4 @@
-// Finds the place for a beat's label: near its actor, in its lane or else over as little text as possible.
+// Finds the place for an auto-pause's label: near its actor, in its lane or else over as little text as possible.
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
 import { TEXT_COST } from './measure'

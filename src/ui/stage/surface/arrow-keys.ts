@@ -5,7 +5,12 @@ import type { Rect } from '../../base/rect'
 import { usePage } from '../../session/owners/contexts'
 import type { PaintedStage } from './painted-stage'
 import { focusTarget, rovingStore } from './roving-focus'
-import { type ArrowDirection, type FrameSize, neighbor, type SurfaceGeometry } from './surface-geometry'
+import {
+  type ArrowDirection,
+  type FrameSize,
+  neighbor,
+  type SurfaceGeometry,
+} from './surface-geometry'
 import { type SurfaceView, shiftInto } from './viewport'
 
 const DIRECTIONS: { readonly [key: string]: ArrowDirection } = {

@@ -1,6 +1,6 @@
 import './shared.css'
 import './surface.css'
-import { useBeat } from '../../session/engine/auto-state'
+import { useAutoPause } from '../../session/engine/auto-state'
 import './presenter.css'
 import {
   type CoordinateExtent,
@@ -185,7 +185,7 @@ function SurfaceBody({ ref, style, arrangement, stale, children }: BodyProps) {
       data-arrangement={arrangement}
       data-level={useZoomLevel()}
       data-stale={stale}
-      data-beat={useBeat()?.component}
+      data-beat={useAutoPause()?.component}
     >
       {children}
     </div>

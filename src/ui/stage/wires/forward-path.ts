@@ -22,11 +22,11 @@ export function forwardPath(
   layout: StageLayout,
   { master = '', node, pod }: ForwardEnds,
 ): readonly Point[] {
-  const { machines, apiDoor, workersTop, density } = layout
+  const { machines, apiEndpoint, workersTop, density } = layout
   const [server, worker] = [machines.get(master), machines.get(node)!]
   const host = machines.get(layout.terminalHost ?? '')
   const points = [...layout.clientWire]
-  const start = apiDoor ? centre(apiDoor) : host && { x: host.x + INSET, y: host.y }
+  const start = apiEndpoint ? centre(apiEndpoint) : host && { x: host.x + INSET, y: host.y }
   if (start) points.push(start)
   /** Continues up or down to `y`, and then across to `x`. */
   const turn = (y: number, x: number) => points.push({ x: points.at(-1)?.x ?? x, y }, { x, y })
@@ -67,14 +67,14 @@ function gapNear(x: number, cards: readonly Rect[]): number {
   return free.sort((a, b) => Math.abs(a - x) - Math.abs(b - x))[0]!
 }
 
-/** The page doesn't know which API server the load balancer chose, so it draws the one nearest to the door. */
+/** The page doesn't know which API server the load balancer chose, so it draws the one nearest to the edge port. */
 export function nearestMaster(
-  { machines, apiDoor }: StageLayout,
+  { machines, apiEndpoint }: StageLayout,
   masters: readonly string[],
 ): string | undefined {
   const offsetOf = (id: string) => {
     const card = machines.get(id)
-    return card && apiDoor ? Math.abs(centre(card).x - centre(apiDoor).x) : 0
+    return card && apiEndpoint ? Math.abs(centre(card).x - centre(apiEndpoint).x) : 0
   }
   const topOf = (id: string) => machines.get(id)?.y ?? 0
   return masters.toSorted((a, b) => topOf(a) - topOf(b) || offsetOf(a) - offsetOf(b))[0]

@@ -39,7 +39,7 @@ export function stopsOfRoute(
       ? VISITORS
       : machineStop(caller)
   if (outcome === 'no name' && isFromPod) return [origin, dns]
-  // Such a request stops at the cluster's edge, so no wire may lead it through a door.
+  // Such a request stops at the cluster's edge, so no wire may lead it through an edge port.
   if (outcome === 'no route' && caller === 'internet' && !entry) return [origin]
   const balancer = balancers.find(
     (one) => route.balancer && (hasAddress(one, route.balancer) || one.service === service),

@@ -12,7 +12,7 @@ import { hidesExplanations, spoilersStore } from '../../session/teaching/spoiler
 import { uiStore } from '../../session/view/ui-state'
 import { AfterEntryCards } from '../cards/lazy-entry-cards'
 import type { MountedParts } from '../cards/mounted-parts'
-import { doorsInUseOf } from '../edge/doors-in-use'
+import { edgePortsInUseOf } from '../edge/edge-ports-in-use'
 import { isOutside } from '../layout/edge'
 import { roundedPath } from '../layout/polyline'
 import { VISITORS } from '../layout/service-row'
@@ -26,7 +26,7 @@ import { podStop } from './route-stops'
 import { listWires, type TrafficWire, weighWires } from './wire-list'
 import { wiringOf } from './wiring'
 
-const TrafficDoors = lazyComponent(() => import('../edge/traffic-doors'))
+const TrafficEdgePorts = lazyComponent(() => import('../edge/traffic-edge-ports'))
 
 /**
  * Draws the wires from the visitors up to the pods. They share one SVG instead of using React Flow's
@@ -43,10 +43,10 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   const { layout, cells } = wiring.input
   const used = useValue(sources.used).values()
   const entrances = useVisitors()?.entrances ?? []
-  const doors = useValue(doorsInUseOf(session))
-  // A wire to another entrance would pass the wrong door, or leave the cluster.
+  const edgePorts = useValue(edgePortsInUseOf(session))
+  // A wire to another entrance would pass the wrong edge port, or leave the cluster.
   const inside = entrances.flatMap(({ key, from }) => (from === 'internet' ? [] : key))
-  const visited = layout.edge && (stage.model.areVisitorsOutside ? doors.entrances : inside)
+  const visited = layout.edge && (stage.model.areVisitorsOutside ? edgePorts.entrances : inside)
   const selection = uiStore.use((state) => state.selection)
   const failing = useFlows((flows) =>
     Object.keys(flows)
@@ -67,10 +67,10 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       focus: isTracing ? 'dim' : (focusOf(wire, selection) ?? weightOf(wire)),
     }))
   }
-  const hasDoors = [...layout.trafficCards.values()].some((card) => isOutside(layout, card))
+  const hasEdgePorts = [...layout.trafficCards.values()].some((card) => isOutside(layout, card))
   const draw = (wires: readonly TrafficWire[]) => (
     <>
-      <Suspense>{hasDoors && <TrafficDoors wires={wires} />}</Suspense>
+      <Suspense>{hasEdgePorts && <TrafficEdgePorts wires={wires} />}</Suspense>
       <svg
         className="placed wires"
         width={layout.width}

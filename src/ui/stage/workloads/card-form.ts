@@ -4,7 +4,7 @@ import type { Rect } from '../../base/rect'
 import { estimateWidth } from '../layout/sizes'
 import { CARD_HEIGHTS, WIDE_CARD } from '../layout/workload-cards'
 import { subjectId } from '../surface/surface-geometry'
-import type { WorkloadChain, Chip } from './workload-chains'
+import type { Chip, WorkloadChain } from './workload-chains'
 
 /** `full` and `stacked` have the cubes below the name. `wide` has them beside it, with − and +. */
 export type CardForm = 'full' | 'stacked' | 'wide' | 'two-lines' | 'line'

@@ -13,7 +13,7 @@ import { formOf, shownOwned } from './card-form'
 import { SocketRow } from './socket-row'
 import { Stepper, useCounts } from './stepper'
 import { useWorkloadStatus } from './use-workload-status'
-import type { WorkloadChain, Chip } from './workload-chains'
+import type { Chip, WorkloadChain } from './workload-chains'
 import { labelOf } from './workload-chains'
 
 const AutoscalerChip = lazyComponent(() => import('../load/autoscaler-chip'))

@@ -10,7 +10,7 @@ import {
   recordTimeout,
 } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import { type EventCause, causesPerStepMax, mergeCauses, unknownCause } from '../../../sim/causes'
+import { causesPerStepMax, type EventCause, mergeCauses, unknownCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Micros } from '../../../sim/time'
 

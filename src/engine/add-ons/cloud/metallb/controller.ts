@@ -18,7 +18,13 @@ import { reportUnsimulatedAnnotations } from '../unsimulated-annotations'
 import { metallbAccount } from './account'
 import { type Assignment, allocate, formatIps, metallbAnnotations } from './allocator'
 import { log, logStart } from './log'
-import { type MetallbConfig, type AddressPool, parseConfig, parsePools, poolConfigMap } from './pool'
+import {
+  type AddressPool,
+  type MetallbConfig,
+  parseConfig,
+  parsePools,
+  poolConfigMap,
+} from './pool'
 import { IPADDRESSPOOLS, poolAnnotation, usesResources } from './resources'
 import { serveProbes, serveWebhook } from './servers'
 

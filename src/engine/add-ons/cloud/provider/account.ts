@@ -9,6 +9,7 @@ import { hash32 } from '../../../sim/random'
 import type { Micros } from '../../../sim/time'
 import { formatIpv4, parseCidr } from '../../../std/ipv4'
 import {
+  type CloudRoute,
   type Instance,
   type InstanceGroup,
   type LoadBalancerSpec,
@@ -16,17 +17,16 @@ import {
   type ProviderResult,
   providerName,
   type ResizeShortfall,
-  type CloudRoute,
 } from './api'
 import type { ProviderFlavor } from './flavors/flavor'
 import {
   coresOf,
+  type InstanceSize,
   type InstanceType,
   instanceType,
   millsForDisks,
   millsPerBalancer,
   millsPerControlPlane,
-  type InstanceSize,
 } from './prices'
 
 /** The simulated machines that the provider offers as instances. */

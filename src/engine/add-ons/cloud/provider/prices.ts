@@ -30,7 +30,10 @@ export interface InstanceType {
  * Returns the instance type for a machine size. A size that the provider doesn't offer is named
  * `custom-CPU-MEMORY`.
  */
-export function instanceType({ instanceType: nameOf }: ProviderFlavor, size: InstanceSize): InstanceType {
+export function instanceType(
+  { instanceType: nameOf }: ProviderFlavor,
+  size: InstanceSize,
+): InstanceType {
   const { cpu, memory } = size
   const cores = coresOf(cpu)
   const gibs = quantityValue(mustQuantity(memory)) / gib

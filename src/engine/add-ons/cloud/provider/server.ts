@@ -3,10 +3,10 @@ import type { ProviderState } from '../../../lab/state'
 import type { MachineProcess, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
-import type { CloudBalancer, CloudAccount } from './account'
+import type { CloudAccount, CloudBalancer } from './account'
 import {
-  type LoadBalancerSpec,
   type CloudOperation,
+  type LoadBalancerSpec,
   type Operations,
   type ProviderError,
   type ProviderRequest,
@@ -38,7 +38,9 @@ const throttled: ProviderError = {
 type Outcome<T> = ProviderResult<T> | Task<ProviderResult<T>>
 
 type Handlers = {
-  readonly [O in CloudOperation]: (params: Operations[O]['params']) => Outcome<Operations[O]['result']>
+  readonly [O in CloudOperation]: (
+    params: Operations[O]['params'],
+  ) => Outcome<Operations[O]['result']>
 }
 
 const done = { ok: true, value: null } as const

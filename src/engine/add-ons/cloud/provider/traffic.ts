@@ -1,7 +1,7 @@
 import { isInRange, parseRange } from '../../../api/networking/address-range'
 import type { ProcessEnv } from '../../../sim/process'
 import { hash32 } from '../../../sim/random'
-import type { CloudBalancer, CloudAccount } from './account'
+import type { CloudAccount, CloudBalancer } from './account'
 import type { LoadBalancerSpec } from './api'
 
 /** A connection that arrives at a public address. */

@@ -18,7 +18,10 @@ export const isLoopback = (address: string): boolean => /^(127\.|::1$)/.test(add
 const isWildcard = (address: string): boolean => address === '0.0.0.0' || address === '::'
 
 /** Parses the `bind` directives of a server block. `own` are the addresses of the pod. */
-export function parseBinding(lines: readonly CorefileDirective[], own: () => readonly string[]): ListenAddresses {
+export function parseBinding(
+  lines: readonly CorefileDirective[],
+  own: () => readonly string[],
+): ListenAddresses {
   if (lines.length === 0) return { hasLoopback: true, hasPodAddress: true }
   const expand = (word: string): readonly string[] => {
     if (word === 'lo') return ['127.0.0.1']

@@ -3,12 +3,12 @@ import { type DnsRecord, headerBits } from '../../../userland/dns/message'
 import type { CorefileDirective, CorefileLine } from '../corefile'
 import {
   afterReply,
+  type DnsQuery,
+  type DnsReply,
   durationOf,
   onlyDirective,
   type Plugin,
   type PluginDeps,
-  type DnsQuery,
-  type DnsReply,
   unknownProperty,
   wrongArgCount,
 } from '../plugin'
@@ -161,7 +161,10 @@ class ResponseCache {
   }
 
   /** Returns the cached reply to a query. Undefined if there is none that may be served. */
-  find({ name, type }: DnsQuery): { readonly reply: DnsReply; readonly isStale: boolean } | undefined {
+  find({
+    name,
+    type,
+  }: DnsQuery): { readonly reply: DnsReply; readonly isStale: boolean } | undefined {
     const { staleMax, keepsTtl } = this.#settings
     const key = `${name} ${type}`
     const now = this.#deps.monotonic()
@@ -215,4 +218,5 @@ const mapTtls = (reply: DnsReply, change: (ttl: number) => number): DnsReply => 
 }
 
 const capTtls = (reply: DnsReply, maxTtl: number) => mapTtls(reply, (ttl) => Math.min(ttl, maxTtl))
-const subtractAge = (reply: DnsReply, age: number) => mapTtls(reply, (ttl) => Math.max(0, ttl - age))
+const subtractAge = (reply: DnsReply, age: number) =>
+  mapTtls(reply, (ttl) => Math.max(0, ttl - age))

@@ -5,15 +5,15 @@ import { parseResolvConf } from '../../../userland/dns/resolver'
 import type { CorefileDirective, CorefileLine } from '../corefile'
 import {
   afterReply,
+  type DnsQuery,
+  type DnsReply,
+  type DnsUpstream,
   durationOf,
   type Plugin,
   type PluginDeps,
-  type DnsQuery,
-  type DnsReply,
   type ReplyOrFuture,
   replyFrom,
   replyOf,
-  type DnsUpstream,
   unknownProperty,
   wrongArgCount,
 } from '../plugin'

@@ -9,11 +9,11 @@ import type { CorefileDirective } from '../corefile'
 import {
   afterReply,
   authoritative,
+  type DnsQuery,
   fallsThrough,
   type Handler,
   onlyDirective,
   type Plugin,
-  type DnsQuery,
   type ReplyOrFuture,
   replyOf,
   unknownProperty,
@@ -145,7 +145,12 @@ class Backend {
     )
   }
 
-  #records(query: DnsQuery, zone: string, found: readonly NameResult[], depth: number): ReplyOrFuture {
+  #records(
+    query: DnsQuery,
+    zone: string,
+    found: readonly NameResult[],
+    depth: number,
+  ): ReplyOrFuture {
     const { name, type } = query
     const { ttl } = this.#settings
     const record = (kind: string, data: string, owner = name): DnsRecord => ({

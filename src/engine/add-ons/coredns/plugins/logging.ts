@@ -3,9 +3,9 @@ import type { CorefileLine } from '../corefile'
 import { packetOf } from '../packet'
 import {
   afterReply,
-  type Plugin,
   type DnsQuery,
   type DnsReply,
+  type Plugin,
   unknownProperty,
   wrongArgCount,
 } from '../plugin'

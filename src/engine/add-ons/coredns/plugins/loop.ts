@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { newDnsQuery } from '../../../userland/dns/message'
-import { onlyDirective, type Plugin, type DnsReply, wrongArgCount } from '../plugin'
+import { type DnsReply, onlyDirective, type Plugin, wrongArgCount } from '../plugin'
 
 /** How many times the server may see its own probe query before it reports a loop. */
 const seenMax = 2

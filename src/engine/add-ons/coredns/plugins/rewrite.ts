@@ -2,7 +2,7 @@ import { Expression } from '../../../std/regex/expression'
 import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
 import type { CorefileDirective } from '../corefile'
-import { afterReply, type Plugin, type DnsQuery, type DnsReply, replyOf } from '../plugin'
+import { afterReply, type DnsQuery, type DnsReply, type Plugin, replyOf } from '../plugin'
 import { CorefileError } from '../tokens'
 import { toFqdn } from '../zones'
 

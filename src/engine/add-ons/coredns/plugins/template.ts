@@ -5,11 +5,11 @@ import type { CorefileDirective } from '../corefile'
 import {
   afterReply,
   authoritative,
+  type DnsQuery,
+  type DnsReply,
   fallsThrough,
   type Handler,
   type Plugin,
-  type DnsQuery,
-  type DnsReply,
   type ReplyOrFuture,
   replyOf,
   wrongArgCount,

@@ -1,7 +1,7 @@
 // The health checks of the `forward` plugin: `Proxy.Healthcheck` in CoreDNS's `plugin/pkg/proxy`.
 import type { Micros } from '../../../sim/time'
 import { newDnsQuery } from '../../../userland/dns/message'
-import type { PluginDeps, DnsUpstream } from '../plugin'
+import type { DnsUpstream, PluginDeps } from '../plugin'
 
 export interface HealthSettings {
   /** How many checks in a row may fail before an upstream is down. 0 disables the checks. */

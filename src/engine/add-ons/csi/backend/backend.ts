@@ -7,7 +7,14 @@ import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { BlockDevice } from '../../../userland/files/block-device'
 import { driverFlavorOf } from '../flavors'
-import type { DiskAttachment, BackendDisk, DiskError, DiskRequest, DiskResult, NewDisk } from './api'
+import type {
+  BackendDisk,
+  DiskAttachment,
+  DiskError,
+  DiskRequest,
+  DiskResult,
+  NewDisk,
+} from './api'
 import { cloneDisk } from './clone'
 
 export interface BackendOptions {
@@ -148,7 +155,13 @@ export class DiskBackend {
     }
   }
 
-  *#create({ name, claim, zone, sizeBytes: requested, sourceId }: NewDisk): Task<DiskResult<BackendDisk>> {
+  *#create({
+    name,
+    claim,
+    zone,
+    sizeBytes: requested,
+    sourceId,
+  }: NewDisk): Task<DiskResult<BackendDisk>> {
     let disk = this.#byName.get(name)
     if (!disk) {
       const sizeBytes = this.#roundUp(requested)

@@ -109,7 +109,10 @@ export class ControllerService {
     })
   }
 
-  controllerExpandVolume(volume: PersistentVolume, sizeBytes: number): Task<CsiResult<BackendDisk>> {
+  controllerExpandVolume(
+    volume: PersistentVolume,
+    sizeBytes: number,
+  ): Task<CsiResult<BackendDisk>> {
     const params = { id: handleOf(volume), sizeBytes }
     return this.#call('expandDisk', params, {
       object: volumeObject(volume.metadata.name),

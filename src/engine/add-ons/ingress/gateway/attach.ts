@@ -7,12 +7,12 @@ import { keyOf } from '../../../api/object'
 import { type Gap, refusedGap } from '../../../std/gap'
 import { type ValidatedListener, validateListeners } from './listeners'
 import {
+  type GatewayCondition,
+  type GatewayRoute,
   type GatewaySnapshot,
   isGatewayReference,
   isGranted,
   parentKey,
-  type GatewayRoute,
-  type GatewayCondition,
   verdict,
 } from './snapshot'
 

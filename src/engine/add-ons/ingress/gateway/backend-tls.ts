@@ -8,7 +8,7 @@ import { compareText } from '../../../std/go-text'
 import type { HttpResponse } from '../../../userland/net/network'
 import type { AttachmentPlan } from './attach'
 import type { BackendTls } from './snapshot'
-import { type GatewaySnapshot, type GatewayRoute, type GatewayCondition, verdict } from './snapshot'
+import { type GatewayCondition, type GatewayRoute, type GatewaySnapshot, verdict } from './snapshot'
 
 /** Returns the `ca.crt` of a ConfigMap or a Secret. */
 type ReadCa = (kind: 'ConfigMap' | 'Secret', key: string) => string | undefined
@@ -76,7 +76,11 @@ export function policiesFor(
 }
 
 /** Returns the Gateways with a route to a backend that the policy selects. */
-export function ancestorsOf(tls: BackendTls, plan: AttachmentPlan, snapshot: GatewaySnapshot): Gateway[] {
+export function ancestorsOf(
+  tls: BackendTls,
+  plan: AttachmentPlan,
+  snapshot: GatewaySnapshot,
+): Gateway[] {
   const isAffected = (route: GatewayRoute) =>
     route.rules
       .flatMap(({ backendRefs = [] }) => backendRefs)

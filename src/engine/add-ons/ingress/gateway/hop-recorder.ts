@@ -3,7 +3,7 @@ import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
 import { hostnameCovers, planOf } from './attach'
 import type { RouteCandidate } from './match'
-import { type GatewaySnapshot, parentKey, type GatewayCondition } from './snapshot'
+import { type GatewayCondition, type GatewaySnapshot, parentKey } from './snapshot'
 
 /**
  * Records a Gateway's routing decisions in a request trace. It explains failures from the

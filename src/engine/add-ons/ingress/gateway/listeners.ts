@@ -1,7 +1,7 @@
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { Gateway, Listener, RouteGroupKind } from '../../../api/generated/gateway-v1'
 import type { Certificate } from '../../../api/pki/certificate'
-import { type GatewaySnapshot, isGranted, type GatewayCondition, verdict } from './snapshot'
+import { type GatewayCondition, type GatewaySnapshot, isGranted, verdict } from './snapshot'
 
 /** A Gateway's listener with the results of its validation. */
 export interface ValidatedListener {

@@ -4,7 +4,7 @@ import { Expression } from '../../../std/regex/expression'
 import { pathOf, queryOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
-import { type RouteAttachment, hostnameCovers, type ServedGateway } from './attach'
+import { hostnameCovers, type RouteAttachment, type ServedGateway } from './attach'
 import type { ValidatedListener } from './listeners'
 import type { GatewayRoute } from './snapshot'
 

@@ -20,10 +20,10 @@ import { handshakeError, policiesFor } from './backend-tls'
 import { applyRequestFilters, applyResponseFilters, corsHeaders, redirectResponse } from './filters'
 import { GatewayHopRecorder } from './hop-recorder'
 import {
-  type RouteCandidate,
   findMatch,
   isMisdirected,
   type ListenerRoutes,
+  type RouteCandidate,
   selectListener,
 } from './match'
 import type { BackendTls, GatewaySnapshot } from './snapshot'
@@ -264,7 +264,10 @@ export class GatewayProxy {
    * Returns a backend's ready endpoints, rotated for round-robin. Undefined if the reference is
    * invalid.
    */
-  #endpointsOf({ route }: RouteCandidate, backend: HTTPBackendRef): readonly ProxyEndpoint[] | undefined {
+  #endpointsOf(
+    { route }: RouteCandidate,
+    backend: HTTPBackendRef,
+  ): readonly ProxyEndpoint[] | undefined {
     const { snapshot } = this
     if (!snapshot || validateBackendRef(route, backend, snapshot)) return undefined
     const key = `${backend.namespace ?? route.object.metadata.namespace}/${backend.name}`
@@ -283,7 +286,11 @@ export class GatewayProxy {
    * Sends a copy of the request to the backends of `RequestMirror` filters, and ignores their
    * responses.
    */
-  #mirror(filters: readonly HTTPRouteFilter[], request: HttpRequest, candidate: RouteCandidate): void {
+  #mirror(
+    filters: readonly HTTPRouteFilter[],
+    request: HttpRequest,
+    candidate: RouteCandidate,
+  ): void {
     for (const { requestMirror } of filters) {
       if (!requestMirror) continue
       const { backendRef, percent = 100, fraction } = requestMirror

@@ -44,7 +44,12 @@ export interface GatewaySnapshot extends ServiceLookup {
  */
 export type GatewayCondition = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>
 
-export function verdict(type: string, isTrue: boolean, reason: string, message: string): GatewayCondition {
+export function verdict(
+  type: string,
+  isTrue: boolean,
+  reason: string,
+  message: string,
+): GatewayCondition {
   return { type, status: isTrue ? 'True' : 'False', reason, message }
 }
 

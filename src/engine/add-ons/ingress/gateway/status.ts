@@ -12,7 +12,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
 import type { ParentVerdict, ServedGateway } from './attach'
 import type { BackendTls } from './snapshot'
-import { type GatewayRoute, type GatewayCondition, verdict } from './snapshot'
+import { type GatewayCondition, type GatewayRoute, verdict } from './snapshot'
 
 export const controllerName = 'kubarium/gateway-controller'
 

@@ -109,7 +109,10 @@ function upstreamHash({ name }: Pick<Upstream, 'name'>): string {
  * Orders endpoints by rendezvous hashing, so that a session key keeps its endpoint when other
  * endpoints are added or removed.
  */
-function orderBySessionKey(endpoints: readonly ProxyEndpoint[], key: string): readonly ProxyEndpoint[] {
+function orderBySessionKey(
+  endpoints: readonly ProxyEndpoint[],
+  key: string,
+): readonly ProxyEndpoint[] {
   const weightOf = ({ host, port }: ProxyEndpoint) => hash32(`${key}/${host}:${port}`)
   return [...endpoints].sort((a, b) => weightOf(b) - weightOf(a))
 }

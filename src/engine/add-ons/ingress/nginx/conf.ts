@@ -50,7 +50,10 @@ ${[...blocks, ...redirects].join('\n')}}
 `
 }
 
-function renderServer(server: VirtualHost, names: readonly (readonly [string, VirtualHost])[]): string {
+function renderServer(
+  server: VirtualHost,
+  names: readonly (readonly [string, VirtualHost])[],
+): string {
   const { host, locations, certificate } = server
   const listenSuffix = host === defaultServerName ? ' default_server' : ''
   const text = locations.map((location) => renderLocation(location)).join('\n')

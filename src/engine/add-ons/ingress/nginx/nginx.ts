@@ -7,13 +7,13 @@ import { accessTime, httpTime, slashTime } from '../../../userland/images/server
 import type {
   HttpRequest,
   HttpResponse,
-  SocketNetwork,
   NetworkError,
+  SocketNetwork,
 } from '../../../userland/net/network'
 import type { ProxyEndpoint } from '../endpoints'
 import { type ForwardResult, forward, forwardableHeaders } from '../forward'
 import { hostOf, lookupByHost } from '../host-names'
-import { RoundRobin, type BalancerChoice } from './balance'
+import { type BalancerChoice, RoundRobin } from './balance'
 import {
   defaultServerName,
   defaultUpstreamName,
@@ -22,8 +22,8 @@ import {
   type VirtualHost,
 } from './config'
 import {
-  type IncomingRequest,
   forwardedHeaders,
+  type IncomingRequest,
   isInRanges,
   type NginxRequest,
   withClient,

@@ -3,7 +3,7 @@
 import type { Variable } from '../../generated/admissionregistration-v1'
 import { AUTHORIZER, RESOURCE_CHECK } from '../library/authorization'
 import { typeOfType } from '../library/library'
-import { compile, type CelProgram } from '../program'
+import { type CelProgram, compile } from '../program'
 import {
   BOOL,
   type CelType,

@@ -11,12 +11,17 @@ import {
   type Waiting,
 } from '../../kinds/admission/context'
 import { convertAttributes } from '../../kinds/admission/matching'
-import { forbid, mutated, type AdmissionVerdict } from '../../kinds/admission/plugin'
+import { type AdmissionVerdict, forbid, mutated } from '../../kinds/admission/plugin'
 import type { Reinvocation } from '../../kinds/admission/reinvocation'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { type KubeObject, keyOf } from '../../object'
-import { PolicyEvaluator, matchConditions } from './evaluator'
-import { type PolicyBinding, type PolicyConfiguration, findInvocations, type PolicyInvocation as Invocation } from './invocations'
+import { matchConditions, PolicyEvaluator } from './evaluator'
+import {
+  findInvocations,
+  type PolicyInvocation as Invocation,
+  type PolicyBinding,
+  type PolicyConfiguration,
+} from './invocations'
 import { applyMutation } from './patches'
 
 type PolicyInvocation = Invocation<MutatingAdmissionPolicy, PolicyBinding>

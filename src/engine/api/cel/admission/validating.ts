@@ -12,12 +12,12 @@ import {
   type Waiting,
 } from '../../kinds/admission/context'
 import { convertAttributes } from '../../kinds/admission/matching'
-import { allowed, forbid, type AdmissionVerdict } from '../../kinds/admission/plugin'
+import { type AdmissionVerdict, allowed, forbid } from '../../kinds/admission/plugin'
 import type { AdmissionEntry } from '../../request-trace'
 import { OUT_OF_BUDGET_MESSAGE } from '../meter'
 import { usableMessage } from '../program'
-import { type AdmissionInput, PolicyEvaluator, matchConditions } from './evaluator'
-import { type PolicyConfiguration, findInvocations, type PolicyInvocation } from './invocations'
+import { type AdmissionInput, matchConditions, PolicyEvaluator } from './evaluator'
+import { findInvocations, type PolicyConfiguration, type PolicyInvocation } from './invocations'
 
 type Policies = PolicyConfiguration<ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding>
 
@@ -133,7 +133,11 @@ function evaluatePolicy(
   return isOutOfBudget ? [{ message: OUT_OF_BUDGET_MESSAGE, isError: true }] : failures
 }
 
-function deny(attributes: AdmissionAttributes, message: string, reason = 'Invalid'): AdmissionRejection {
+function deny(
+  attributes: AdmissionAttributes,
+  message: string,
+  reason = 'Invalid',
+): AdmissionRejection {
   const { status } = forbid(attributes, message)
   const details = { ...status.details, causes: [{ message }] }
   return reject({ ...status, reason, details, code: CODES.get(reason) ?? 422 })

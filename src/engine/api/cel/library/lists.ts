@@ -4,9 +4,9 @@ import type { CostMeter } from '../meter'
 import { Boxed, boxUint, fail, isList, MapValue, sizeOf, typeNameOf, type Value } from '../values'
 import { COMPARABLE_TYPES, checkInt, checkUint } from './operators'
 import {
+  type CelOperand,
   type Costs,
   define,
-  type CelOperand,
   type Overload,
   traversal,
   UNKNOWN_SIZE,
@@ -53,7 +53,10 @@ const SUMS: readonly (readonly [string, Value, (a: never, b: never) => Value])[]
 ]
 
 /** Declares a method that reads all of its receiver, a list. */
-function reader(signature: string, run: (list: List, arg: Value, meter: CostMeter) => Value): Overload {
+function reader(
+  signature: string,
+  run: (list: List, arg: Value, meter: CostMeter) => Value,
+): Overload {
   const read = ([list, arg]: [List, Value], meter: CostMeter): Value => {
     chargeReading(list, meter)
     return run(list, arg, meter)

@@ -4,9 +4,9 @@ import type { CostMeter } from '../meter'
 import { fail, type Value } from '../values'
 import { formatString } from './format-string'
 import {
+  type CelOperand,
   type Costs,
   define,
-  type CelOperand,
   type Overload,
   READS_STRING,
   traversal,

@@ -1,7 +1,7 @@
 // Compiles the `x-kubernetes-validations` of one schema node: apiextensions' `cel.Compile`.
 
 import type { ValidationRule } from '../../generated/apiextensions-v1'
-import { compile, type CelProgram } from '../program'
+import { type CelProgram, compile } from '../program'
 import { type CelSchema, type SchemaType, schemaType, withObjectMeta } from '../schema-types'
 import { optionalOf } from '../types'
 import { rulesOf } from './has-rules'

@@ -9,13 +9,19 @@ import { evaluateRules } from './object-rules'
 import { validateSchemaRules } from './schema-rules'
 
 const integer: CelSchema = { type: 'integer' }
-const text = (maxLength?: number): CelSchema => ({ type: 'string', ...(maxLength && { maxLength }) })
+const text = (maxLength?: number): CelSchema => ({
+  type: 'string',
+  ...(maxLength && { maxLength }),
+})
 const list = (items: CelSchema, maxItems?: number): CelSchema => ({
   type: 'array',
   items,
   ...(maxItems && { maxItems }),
 })
-const object = (properties: { [name: string]: CelSchema }): CelSchema => ({ type: 'object', properties })
+const object = (properties: { [name: string]: CelSchema }): CelSchema => ({
+  type: 'object',
+  properties,
+})
 const named = (properties: { [name: string]: CelSchema }): CelSchema => ({
   ...object(properties),
   required: ['name'],

@@ -105,7 +105,11 @@ function checkNode(schema: CelSchema, at: Location, findings: Findings): void {
   }
 }
 
-function checkRuleFields(rule: ValidationRule, schema: CelSchema, path: Path): readonly FieldError[] {
+function checkRuleFields(
+  rule: ValidationRule,
+  schema: CelSchema,
+  path: Path,
+): readonly FieldError[] {
   const errors: FieldError[] = []
   const { message = '', messageExpression, reason, fieldPath } = rule
   const hasLineBreak = (text: string): boolean => /[\r\n]/.test(text.trim())

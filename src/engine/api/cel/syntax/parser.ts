@@ -6,11 +6,11 @@ import { type CelElement, type Expr, type ExprOf, Issue, qualifiedName } from '.
 import { expandMacro } from './macros'
 import { syntaxIssue } from './syntax-errors'
 import {
+  type CelToken,
   DEPTH_MAX,
   isOptionalMarker,
   isRawString,
   maskSource,
-  type CelToken,
   tokenize,
 } from './tokens'
 

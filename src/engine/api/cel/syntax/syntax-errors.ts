@@ -1,6 +1,6 @@
 import type { ParseError } from '@marcbachmann/cel-js'
 import { Issue } from './ast'
-import { DEPTH_MAX, type CelToken } from './tokens'
+import { type CelToken, DEPTH_MAX } from './tokens'
 
 const OPERAND_START =
   "'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER"

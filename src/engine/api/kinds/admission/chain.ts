@@ -48,7 +48,8 @@ export class AdmissionChain {
 }
 
 /** The request's object after the mutating phase. Undefined for DELETE. */
-export type MutatedObject = { readonly ok: true; readonly object: KubeObject | undefined } | AdmissionRejection
+export type MutatedObject =
+  { readonly ok: true; readonly object: KubeObject | undefined } | AdmissionRejection
 
 /** Runs the mutating phase, and runs it again if a webhook or policy has changed the object. */
 export function* runMutating(

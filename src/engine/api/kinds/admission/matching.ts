@@ -10,8 +10,8 @@ import type { KindRef } from '../custom-kind'
 import { type AdmissionAttributes, type AdmissionTarget, isResource } from './attributes'
 import {
   type AdmissionContext,
-  groupResource,
   type AdmissionRejection,
+  groupResource,
   reject,
   type Waiting,
 } from './context'

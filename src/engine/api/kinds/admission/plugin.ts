@@ -6,15 +6,16 @@ import type { KubeObject } from '../../object'
 import type { AdmissionAttributes, AdmissionTarget } from './attributes'
 import {
   type AdmissionContext,
-  groupResource,
   type AdmissionRejection,
+  groupResource,
   reject,
   type Waiting,
 } from './context'
 import type { Reinvocation } from './reinvocation'
 
 /** A plugin's decision. A mutating plugin sets `object` to replace the request's object. */
-export type AdmissionVerdict = { readonly ok: true; readonly object?: KubeObject } | AdmissionRejection
+export type AdmissionVerdict =
+  { readonly ok: true; readonly object?: KubeObject } | AdmissionRejection
 
 /** Undefined if the plugin has nothing to do for this request. */
 export type PluginResult = AdmissionVerdict | undefined | Waiting<AdmissionVerdict | undefined>
@@ -64,7 +65,10 @@ export const allowed: AdmissionVerdict = { ok: true }
 export const mutated = (object: KubeObject): AdmissionVerdict => ({ ok: true, object })
 
 /** Rejects a request with 403, like upstream's `NewForbidden`. */
-export function forbid({ resource, name, object }: AdmissionAttributes, reason: string): AdmissionRejection {
+export function forbid(
+  { resource, name, object }: AdmissionAttributes,
+  reason: string,
+): AdmissionRejection {
   const shown = name || object?.metadata?.name || object?.metadata?.generateName || 'Unknown'
   return reject(forbiddenStatus(groupResource(resource), shown, reason))
 }

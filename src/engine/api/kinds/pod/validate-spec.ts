@@ -29,8 +29,8 @@ import {
 } from '../checks'
 import { validateAffinity, validateTolerations, validateTopologySpread } from './validate-affinity'
 import {
-  checkImageWhitespace,
   type ContainerContext,
+  checkImageWhitespace,
   validateContainers,
   validateEphemeralContainers,
   validateInitContainers,

@@ -115,11 +115,11 @@ describe('auditing', () => {
   })
 
   it("turns an external client's audited read into an input, but not the page's", () => {
-    const leavesMirror = (path: string, userAgent?: string) =>
+    const leavesReadOnlyLoop = (path: string, userAgent?: string) =>
       needsRun(lab.sendRaw({ method: 'GET', path, userAgent }))
-    expect(leavesMirror('/api/v1/secrets', 'kubectl')).toBe(true)
-    expect(leavesMirror('/api/v1/nodes', 'kubectl')).toBe(false)
-    expect(leavesMirror('/api/v1/secrets')).toBe(false)
+    expect(leavesReadOnlyLoop('/api/v1/secrets', 'kubectl')).toBe(true)
+    expect(leavesReadOnlyLoop('/api/v1/nodes', 'kubectl')).toBe(false)
+    expect(leavesReadOnlyLoop('/api/v1/secrets')).toBe(false)
   })
 
   it("adds a policy's annotations", () => {

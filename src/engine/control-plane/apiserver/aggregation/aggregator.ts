@@ -39,7 +39,7 @@ const checkAttempts = 5
 const checkInterval = seconds(30)
 const aggregatorUser: Identity = { user: 'system:kube-aggregator', groups: ['system:masters'] }
 
-/** Proxies a request. `backend` is the one that received it, which may be the mirror's. */
+/** Proxies a request. `backend` is the one that received it, which may be the read-only loop's. */
 export type RemoteHandler = (
   backend: Backend,
   call: { readonly request: ApiRequest; readonly user: Identity },

@@ -15,7 +15,7 @@ import { decodeRequestBody } from '../handlers/body'
 import { deprecationWarnings } from '../handlers/warnings'
 import { connectSubresources } from '../metrics/request-metrics'
 import { uuid } from '../uuid'
-import { type AuditPolicy, type AuditRule, ruleMatches, type AuditStage } from './policy'
+import { type AuditPolicy, type AuditRule, type AuditStage, ruleMatches } from './policy'
 
 export interface AuditSink {
   /** An event with about this many characters loses its request and response objects. */
@@ -115,7 +115,10 @@ export class Auditor {
     }
   }
 
-  #write(rule: AuditRule, event: { readonly [field: string]: unknown; annotations?: object }): void {
+  #write(
+    rule: AuditRule,
+    event: { readonly [field: string]: unknown; annotations?: object },
+  ): void {
     this.eventCount++
     let remaining = this.#sink.eventLengthMax
     // The replacer stops descending at the limit, so a list of all pods never becomes a string.

@@ -36,7 +36,9 @@ export const policyFields = {
 } as const
 
 type GroupResources = ConfigOf<typeof groupFields>
-export type AuditRule = ConfigOf<typeof ruleFields> & { readonly resources?: readonly GroupResources[] }
+export type AuditRule = ConfigOf<typeof ruleFields> & {
+  readonly resources?: readonly GroupResources[]
+}
 export type AuditPolicy = ConfigOf<typeof omissions> & { readonly rules?: readonly AuditRule[] }
 
 export function validatePolicy({ omitStages, rules = [] }: AuditPolicy): readonly FieldError[] {
@@ -79,14 +81,19 @@ function validateRule(rule: AuditRule, path: Path): readonly FieldError[] {
   return errors
 }
 
-const isResourceRule = (rule: AuditRule) => Boolean(rule.resources?.length || rule.namespaces?.length)
+const isResourceRule = (rule: AuditRule) =>
+  Boolean(rule.resources?.length || rule.namespaces?.length)
 
 /** An empty list matches every request. */
 const matchesAny = <T>(list: readonly T[] | undefined, matches: (item: T) => boolean) =>
   !list?.length || list.some(matches)
 
 /** `user` is undefined if authentication failed. */
-export function ruleMatches(rule: AuditRule, info: RequestInfo, user: TracedUser | undefined): boolean {
+export function ruleMatches(
+  rule: AuditRule,
+  info: RequestInfo,
+  user: TracedUser | undefined,
+): boolean {
   const matchesUrl = (url: string) =>
     url.endsWith('*') ? info.path.startsWith(url.slice(0, -1)) : url === info.path
   return (

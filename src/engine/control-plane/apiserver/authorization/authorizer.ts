@@ -5,7 +5,7 @@ import {
   privilegedGroup,
   type UserInfo,
 } from '../../../api/rbac/access'
-import { authorizeByPolicy, type RbacPolicy, policyOf } from '../../../api/rbac/policy'
+import { authorizeByPolicy, policyOf, type RbacPolicy } from '../../../api/rbac/policy'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'

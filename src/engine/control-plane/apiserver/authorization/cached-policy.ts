@@ -1,6 +1,6 @@
 import type { ClusterRole, Role } from '../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../api/object'
-import { type Binding, type RbacPolicy, policyOf, rbacGroup } from '../../../api/rbac/policy'
+import { type Binding, policyOf, type RbacPolicy, rbacGroup } from '../../../api/rbac/policy'
 import type { Task } from '../../../sim/task'
 import { type EtcdClient, prefixEnd } from '../../etcd/client'
 import type { CacheView } from '../cache/cache-view'

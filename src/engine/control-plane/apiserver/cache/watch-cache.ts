@@ -5,9 +5,9 @@ import { type Micros, millis, seconds } from '../../../sim/time'
 import {
   type EtcdClient,
   type EtcdEvent,
+  type EtcdWatchHandle,
   type KeyValue,
   prefixEnd,
-  type EtcdWatchHandle,
 } from '../../etcd/client'
 import { parseKey, registryPrefix } from '../storage/keys'
 import { withRevision } from './cache-event'
@@ -140,7 +140,7 @@ export class WatchCache implements CacheView {
     }
   }
 
-  /** Terminates every open watch, including the mirror's. */
+  /** Terminates every open watch, including the read-only loop's. */
   endWatches(): void {
     for (const watcher of [...this.allWatchers()]) watcher.end()
     for (const watcher of [...this.allReadOnlyWatchers()]) watcher.end()

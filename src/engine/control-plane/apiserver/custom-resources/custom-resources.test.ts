@@ -217,6 +217,8 @@ it('restores a stored run with a CRD, and an object with the name of a built-in 
       until ? c.until('done', until, duration) : c.advance(duration),
     runningCommands: () => [],
   }
-  expect(await repairObjects(player, { objects: [crd, object] } as unknown as RunOutcome)).toEqual([])
+  expect(await repairObjects(player, { objects: [crd, object] } as unknown as RunOutcome)).toEqual(
+    [],
+  )
   expect(services.get('kubernetes')).toMatchObject(object)
 })

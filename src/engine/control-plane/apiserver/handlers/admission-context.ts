@@ -162,10 +162,10 @@ export class RequestAdmission implements AdmissionContext {
   }
 
   *inParallel<T>(steps: readonly Waiting<T>[]): Waiting<readonly T[]> {
-    const { env, isMirror } = this.#backend
+    const { env, isReadOnlyEnv } = this.#backend
     const results: T[] = []
-    // No step waits in the mirror, and `LeavesMirror` has to reach the request's own task.
-    if (isMirror || steps.length === 1) {
+    // No step waits in the read-only loop, and `LeavesMirror` has to reach the request's own task.
+    if (isReadOnlyEnv || steps.length === 1) {
       for (const step of steps) results.push(yield* step)
       return results
     }

@@ -10,7 +10,12 @@ import { noPhases, runMutating, runValidating } from '../../../api/kinds/admissi
 import { reject, type StepResult, type Waiting } from '../../../api/kinds/admission/context'
 import { forbid } from '../../../api/kinds/admission/plugin'
 import type { ServiceAllocator } from '../../../api/kinds/admission/service-allocation'
-import { admitCreate, admitUpdate, type Create, type UpdateWrite } from '../../../api/kinds/pipeline'
+import {
+  admitCreate,
+  admitUpdate,
+  type Create,
+  type UpdateWrite,
+} from '../../../api/kinds/pipeline'
 import { alreadyExistsStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'

@@ -38,7 +38,10 @@ export interface ParsedListOptions {
  * Parses the query of a list, watch or deletecollection request, and validates it like upstream's
  * `ValidateListOptions`.
  */
-export function parseListOptions(request: ResourceRequest, isWatch: boolean): Parsed<ParsedListOptions> {
+export function parseListOptions(
+  request: ResourceRequest,
+  isWatch: boolean,
+): Parsed<ParsedListOptions> {
   const { query } = request
   const filter = parseObjectFilter(request)
   if (!filter.ok) return filter

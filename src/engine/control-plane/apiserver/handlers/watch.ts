@@ -119,7 +119,11 @@ function watchStart(options: ParsedListOptions): WatchStart {
 function startWatch(
   backend: ServerBackend,
   request: ResourceRequest,
-  watch: { readonly stream: StreamEnd; readonly options: ParsedListOptions; readonly start: WatchStart },
+  watch: {
+    readonly stream: StreamEnd
+    readonly options: ParsedListOptions
+    readonly start: WatchStart
+  },
 ): void {
   const { stream, options, start } = watch
   const { env, cache } = backend

@@ -56,7 +56,7 @@ export function serveMetrics(backend: ServerBackend): ApiResponse {
     '/metrics',
     "Kubarium doesn't simulate the API server's other metrics.",
   )
-  if (!backend.isMirror) recordComponentGap(backend.env, gap)
+  if (!backend.isReadOnlyEnv) recordComponentGap(backend.env, gap)
   const body = `${families.join('')}# ${gap.notice}\n`
   const headers = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }
   return { status: 200, body, headers }

@@ -15,7 +15,7 @@ import { bytesOf, textOf } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
 import { storagePrefix } from '../storage/keys'
 import type { StorageBackend } from '../storage/storage-backend'
-import { LeavesMirror } from './leaves-mirror'
+import { LeavesReadOnlyLoop } from './leaves-read-only-loop'
 
 type Headers = { readonly [name: string]: string }
 
@@ -54,8 +54,8 @@ export type ServiceResponse =
 
 /**
  * Sends a request through the pod network, and checks the server's certificate. Throws
- * `LeavesMirror` in the mirror if the request would run a program in a pod. Only a GET to a server
- * that also listens in the mirror, as metrics-server does, is answered there.
+ * `LeavesReadOnlyLoop` in the read-only loop if the request would run a program in a pod. Only a GET to a server
+ * that also listens in the read-only loop, as metrics-server does, is answered there.
  */
 export function* callService(
   backend: StorageBackend,
@@ -76,8 +76,8 @@ export function* callService(
   if (!isResolvable(backend, resolved.host)) {
     return fail(`dial tcp: lookup ${resolved.host} on 127.0.0.53:53: no such host`)
   }
-  const canStayInMirror = request.method === 'GET' && parseAddress(resolved.host) !== undefined
-  if (backend.isMirror && !canStayInMirror) throw new LeavesMirror()
+  const canStayReadOnly = request.method === 'GET' && parseAddress(resolved.host) !== undefined
+  if (backend.isReadOnlyEnv && !canStayReadOnly) throw new LeavesReadOnlyLoop()
   const network = env.host.find<MachineHttp>(machineHttpName)
   if (!network) return fail(`dial tcp ${address}: connect: network is unreachable`)
   const http = {
@@ -89,10 +89,10 @@ export function* callService(
     clientCertificate: request.clientCertificate ?? kubeconfig?.keyPair?.certificate,
   }
   const server = { ...resolved, port }
-  const response = backend.isMirror
-    ? yield* wait(network.mirror.send(server, http, timeout))
+  const response = backend.isReadOnlyEnv
+    ? yield* wait(network.readOnly.send(server, http, timeout))
     : yield* wait(network.send('node', server, { http }, timeout))
-  if (!response) throw new LeavesMirror()
+  if (!response) throw new LeavesReadOnlyLoop()
   const { status, headers = {}, body, error = '', certificate } = response
   if (status === 0) return fail(describeFailure(error, address))
   // The real program would create or load a certificate, which its generic substitute can't.

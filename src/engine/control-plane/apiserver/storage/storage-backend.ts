@@ -7,7 +7,7 @@ import type { ObjectStore } from './object-store'
 export interface StorageBackend {
   readonly env: ProcessEnv
   /** Whether this backend serves the user's read-only requests, which must not change the run. */
-  readonly isMirror: boolean
+  readonly isReadOnlyEnv: boolean
   readonly etcd: EtcdClient
   readonly cache: CacheView
   readonly store: ObjectStore

@@ -13,7 +13,7 @@ import {
   withTrigger,
 } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import type { EventCause, CauseRecord } from '../../../sim/causes'
+import type { CauseRecord, EventCause } from '../../../sim/causes'
 import { lossCause, podLosses } from '../missing-pods'
 import { type DaemonView, isPodUpdated, targetNode } from './plan'
 

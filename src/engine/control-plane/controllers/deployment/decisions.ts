@@ -13,7 +13,7 @@ import {
   withTrigger,
 } from '../../../client/decisions'
 import type { DecisionRule } from '../../../client/rules'
-import type { EventCause, CauseRecord } from '../../../sim/causes'
+import type { CauseRecord, EventCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import {
   activeSets,
@@ -148,7 +148,11 @@ function describeRollingStep(
 }
 
 /** Returns the cause of a status write, and records the timeout if the status reports one. */
-export function progressCause(env: ProcessEnv, d: Deployment, status: DeploymentStatus): EventCause {
+export function progressCause(
+  env: ProcessEnv,
+  d: Deployment,
+  status: DeploymentStatus,
+): EventCause {
   const isExceeded = (version: DeploymentStatus | undefined) =>
     conditionOf(version, 'Progressing')?.reason === 'ProgressDeadlineExceeded'
   if (!isExceeded(status) || isExceeded(d.status)) return env.causes.current

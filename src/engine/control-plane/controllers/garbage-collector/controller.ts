@@ -23,9 +23,9 @@ import type { Controller, ControllerContext } from '../context'
 import { type ControllerDiscovery, discover, groupOf } from '../discovery'
 import {
   foregroundFinalizer,
-  type OwnerNode,
   isIrrelevantUpdate,
   type ObjectIdentity,
+  type OwnerNode,
   OwnershipGraph,
   orphanFinalizer,
 } from './graph'

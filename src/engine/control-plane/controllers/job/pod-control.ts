@@ -49,7 +49,11 @@ export class JobPodControl {
   }
 
   /** Creates the pods in `drafts`, each with the cause at the same position in `causes`. */
-  *create(job: Job, drafts: readonly object[], causes: readonly EventCause[]): Task<PodChangeResult> {
+  *create(
+    job: Job,
+    drafts: readonly object[],
+    causes: readonly EventCause[],
+  ): Task<PodChangeResult> {
     const key = keyOf(job)
     this.#expectations.expect(key, drafts.length, [])
     const control = this.#control

@@ -12,7 +12,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type DiscoveredResource, type ControllerDiscovery, discover } from '../discovery'
+import { type ControllerDiscovery, type DiscoveredResource, discover } from '../discovery'
 import { countFinalizers, podsGraceSeconds, withDeletionConditions } from './plan'
 
 const workers = 10

@@ -20,8 +20,8 @@ import type { Task } from '../../../sim/task'
 import type { ControllerContext } from '../context'
 import {
   ableToScale,
-  type ScaleCondition,
   normalizationConditions,
+  type ScaleCondition,
   scalingActive,
   withConditions,
 } from './conditions'
@@ -211,7 +211,11 @@ class PodAutoscaler {
     return recommend(results, workload.specReplicas)
   }
 
-  #workload({ spec }: HorizontalPodAutoscaler, scale: Scale, pods: readonly Pod[]): AutoscaledWorkload {
+  #workload(
+    { spec }: HorizontalPodAutoscaler,
+    scale: Scale,
+    pods: readonly Pod[],
+  ): AutoscaledWorkload {
     const { settings } = this.#context
     const toleranceOf = ({ tolerance }: HPAScalingRules = {}) =>
       tolerance === undefined

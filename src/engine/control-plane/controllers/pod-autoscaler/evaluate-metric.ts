@@ -16,13 +16,13 @@ import { formatQuantity, mustQuantity, quantityMilliValue } from '../../../api/m
 import type { Task } from '../../../sim/task'
 import type { MetricsClient } from './metrics-client'
 import {
+  type AutoscaledWorkload,
   averageValueReplicas,
   type Calculation,
   type ScaleProposal,
   sharedValueReplicas,
   totalValueReplicas,
   utilizationReplicas,
-  type AutoscaledWorkload,
 } from './replica-calculator'
 
 interface MetricSuccess {
@@ -118,7 +118,11 @@ function* evaluatePods(
 }
 
 /** Calculates for an Object or External metric, which has a single value. */
-function singleValueReplicas(workload: AutoscaledWorkload, value: number, target: MetricTarget): Calculation {
+function singleValueReplicas(
+  workload: AutoscaledWorkload,
+  value: number,
+  target: MetricTarget,
+): Calculation {
   const calculate = target.averageValue === undefined ? totalValueReplicas : sharedValueReplicas
   return calculate(workload, value, targetValue(target))
 }

@@ -3,12 +3,12 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { formatTime } from '../../../api/machinery/time'
 import { minutes, seconds } from '../../../sim/time'
 import {
+  type AutoscaledWorkload,
   averageValueReplicas,
   type Calculation,
   sharedValueReplicas,
   totalValueReplicas,
   utilizationReplicas,
-  type AutoscaledWorkload,
 } from './replica-calculator'
 
 const now = minutes(60)
@@ -42,7 +42,10 @@ function podOf(state: PodState, index: number): Pod {
   }
 }
 
-function setUp(states: readonly (number | PodState)[], overrides: Partial<AutoscaledWorkload> = {}) {
+function setUp(
+  states: readonly (number | PodState)[],
+  overrides: Partial<AutoscaledWorkload> = {},
+) {
   const all = states.map((state) => (typeof state === 'number' ? { usage: state } : state))
   const workload: AutoscaledWorkload = {
     pods: all.map(podOf),

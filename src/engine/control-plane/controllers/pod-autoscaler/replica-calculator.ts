@@ -63,7 +63,11 @@ function isWithinTolerance({ tolerances }: AutoscaledWorkload, ratio: number): b
 }
 
 /** Whether a pod's CPU sample may include the work of starting up, and so must not count. */
-function isInitializing(workload: AutoscaledWorkload, pod: Pod, { windowStart }: PodSample): boolean {
+function isInitializing(
+  workload: AutoscaledWorkload,
+  pod: Pod,
+  { windowStart }: PodSample,
+): boolean {
   const ready = readyCondition(pod)
   const startTime = parseTime(pod.status.startTime ?? '')
   if (!ready || startTime === undefined) return true
@@ -74,7 +78,11 @@ function isInitializing(workload: AutoscaledWorkload, pod: Pod, { windowStart }:
   return ready.status === 'False' && changedAt < startTime + workload.initialReadinessDelay
 }
 
-function groupPods(workload: AutoscaledWorkload, samples: PodSamples, resource: string): PodGroups | string {
+function groupPods(
+  workload: AutoscaledWorkload,
+  samples: PodSamples,
+  resource: string,
+): PodGroups | string {
   if (workload.pods.length === 0) return noPods
   const measured = new Map<string, number>()
   const unready: string[] = []
@@ -105,7 +113,11 @@ interface UsageModel {
  * Scales the number of measured pods by the usage ratio. The other pods count with the values that
  * dampen the change: nothing on a scale-up, and the fallback on a scale-down.
  */
-function propose(workload: AutoscaledWorkload, groups: PodGroups, model: UsageModel): ScaleProposal {
+function propose(
+  workload: AutoscaledWorkload,
+  groups: PodGroups,
+  model: UsageModel,
+): ScaleProposal {
   const { measured, unready, missing } = groups
   const { specReplicas } = workload
   const ratio = model.ratio(measured)
@@ -190,7 +202,11 @@ export function averageValueReplicas(
 }
 
 /** Calculates for one value, such as a queue's length, with a target for the whole value. */
-export function totalValueReplicas(workload: AutoscaledWorkload, value: number, target: number): Calculation {
+export function totalValueReplicas(
+  workload: AutoscaledWorkload,
+  value: number,
+  target: number,
+): Calculation {
   const { pods, specReplicas } = workload
   const ratio = value / target
   const proposal = { value, isWithinTolerance: isWithinTolerance(workload, ratio) }
@@ -201,7 +217,11 @@ export function totalValueReplicas(workload: AutoscaledWorkload, value: number, 
 }
 
 /** Calculates for one value that the replicas share, with a target for each one's share. */
-export function sharedValueReplicas(workload: AutoscaledWorkload, value: number, target: number): ScaleProposal {
+export function sharedValueReplicas(
+  workload: AutoscaledWorkload,
+  value: number,
+  target: number,
+): ScaleProposal {
   const { statusReplicas } = workload
   const isWithin = isWithinTolerance(workload, value / (target * statusReplicas))
   return {

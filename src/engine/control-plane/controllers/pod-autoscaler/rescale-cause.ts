@@ -24,7 +24,12 @@ import {
   laterCause,
   recordTimeout,
 } from '../../../client/decisions'
-import { type EventCause, type CauseRecord, type DecisionTable, mergeCauses } from '../../../sim/causes'
+import {
+  type CauseRecord,
+  type DecisionTable,
+  type EventCause,
+  mergeCauses,
+} from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, minutes } from '../../../sim/time'
 import { formatMilliValue } from './evaluate-metric'

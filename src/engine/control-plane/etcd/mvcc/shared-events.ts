@@ -1,4 +1,4 @@
-import type { KeyValue, EtcdEvent } from '../rpc'
+import type { EtcdEvent, KeyValue } from '../rpc'
 
 const recentMax = 1_024
 /**

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type KeyValue, prefixEnd, type EtcdEvent } from '../rpc'
+import { type EtcdEvent, type KeyValue, prefixEnd } from '../rpc'
 import { KvStore } from './store'
 
 type Op =

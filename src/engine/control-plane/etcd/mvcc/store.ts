@@ -1,5 +1,5 @@
 import { hash32 } from '../../../sim/random'
-import type { EtcdError, KeyValue, RangeRequest, EtcdEvent } from '../rpc'
+import type { EtcdError, EtcdEvent, KeyValue, RangeRequest } from '../rpc'
 import { EventHistory, type HistorySnapshot } from './history'
 import { type IndexSnapshot, isLive, KeyIndex, rangeBound, versionAt } from './key-index'
 import { putEvent } from './shared-events'

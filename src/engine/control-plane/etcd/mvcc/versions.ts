@@ -1,5 +1,5 @@
 // Converts a store to and from a flat list of versions, like the `key` bucket of etcd's database.
-import type { KeyValue, EtcdEvent } from '../rpc'
+import type { EtcdEvent, KeyValue } from '../rpc'
 import { EventHistory } from './history'
 import { isLive } from './key-index'
 import type { StoreSnapshot } from './store'

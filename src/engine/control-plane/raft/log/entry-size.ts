@@ -1,5 +1,5 @@
 // Size limits for log entries: `limitSize` and `payloadsSize` in etcd-io/raft's `util.go`.
-import type { RaftLogEntry, EntrySize } from '../types'
+import type { EntrySize, RaftLogEntry } from '../types'
 
 /** The default `EntrySize`. Every entry has size 1, so that size limits count entries. */
 export const countEntries: EntrySize = () => 1

@@ -3,11 +3,11 @@ import { panic } from '../invariant'
 import { NO_ENTRIES } from '../message'
 import type {
   ConfState,
-  RaftLogEntry,
   EntrySize,
   HardState,
-  Snapshot,
+  RaftLogEntry,
   RaftStorage,
+  Snapshot,
   StorageError,
 } from '../types'
 import { countEntries, limitSize } from './entry-size'

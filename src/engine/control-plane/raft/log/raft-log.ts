@@ -1,7 +1,7 @@
 import { panic } from '../invariant'
 import type { RaftLogger } from '../logger'
 import { NO_ENTRIES } from '../message'
-import type { RaftLogEntry, EntrySize, Snapshot, RaftStorage, StorageError } from '../types'
+import type { EntrySize, RaftLogEntry, RaftStorage, Snapshot, StorageError } from '../types'
 import { limitSize } from './entry-size'
 import { Unstable } from './unstable'
 

@@ -15,7 +15,7 @@ import { defaultProfile } from '../profile'
 import { buildProfile, ignoredPluginSets, profileError } from './build-profile'
 import { decodeConfiguration } from './decode'
 import { schedulerFieldSupport } from './fields'
-import type { SchedulerConfig, LeaderElectionFields } from './types'
+import type { LeaderElectionFields, SchedulerConfig } from './types'
 import { validatePercentage, validateProfiles } from './validation'
 
 export interface LoadedConfiguration extends SchedulerSettings {

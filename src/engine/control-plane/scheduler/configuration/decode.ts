@@ -2,7 +2,7 @@
 import { decodeValue } from '../../../api/schema/decode-value'
 import { goQuote } from '../../../std/go-text'
 import { duplicateKeysError, parseYaml } from '../../../std/yaml-text'
-import { argsTypes, type SchedulerConfig, configurationType, type PluginArgs } from './types'
+import { argsTypes, configurationType, type PluginArgs, type SchedulerConfig } from './types'
 
 const strictError = (errors: readonly string[]) => `strict decoding error: ${errors.join(', ')}`
 

@@ -2,7 +2,7 @@
 import { type ScoreStep, scoreMax } from '../framework'
 import type { PodInfo } from '../node-info'
 import type { Resources } from '../resources'
-import type { ScoringStrategy, ScoreShape, Weighted } from './types'
+import type { ScoreShape, ScoringStrategy, Weighted } from './types'
 
 const defaultResources: readonly Weighted[] = [{ name: 'cpu' }, { name: 'memory' }]
 /** Converts the scores of a shape, which are from 0 to 10. */

@@ -98,7 +98,10 @@ export class Allocator {
   }
 
   /** Extends `chosen` with devices for all requests. Undefined if that is impossible. */
-  allocate(requests: readonly Alternative[][], chosen: DeviceChoice[] = []): DeviceChoice[] | undefined {
+  allocate(
+    requests: readonly Alternative[][],
+    chosen: DeviceChoice[] = [],
+  ): DeviceChoice[] | undefined {
     const [alternatives, ...rest] = requests
     if (!alternatives) return chosen
     for (const request of alternatives) {
@@ -118,7 +121,11 @@ export class Allocator {
   }
 
   /** Yields `chosen` with each set of `count` candidates that can be added to it. */
-  *#combinations(candidates: DeviceChoice[], count: number, chosen: DeviceChoice[]): Generator<DeviceChoice[]> {
+  *#combinations(
+    candidates: DeviceChoice[],
+    count: number,
+    chosen: DeviceChoice[],
+  ): Generator<DeviceChoice[]> {
     if (count === 0) return yield chosen
     if (++this.#steps > stepsMax) {
       this.error = `node ${this.#node.metadata.name}: timed out trying to allocate devices`
@@ -167,7 +174,11 @@ function isAccessible(device: PoolDevice, node: Node): boolean {
   return allNodes || nodeName === node.metadata.name
 }
 
-function satisfies(constraint: DeviceConstraint, choice: DeviceChoice, others: DeviceChoice[]): boolean {
+function satisfies(
+  constraint: DeviceConstraint,
+  choice: DeviceChoice,
+  others: DeviceChoice[],
+): boolean {
   if (!appliesTo(constraint, choice)) return true
   const { matchAttribute, distinctAttribute = '' } = constraint
   const [own, ...values] = [choice, ...others.filter((other) => appliesTo(constraint, other))].map(

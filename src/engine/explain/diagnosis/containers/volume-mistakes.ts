@@ -12,7 +12,11 @@ import { lastErrorLine } from './log-lines'
 import { mountAt } from './missing-files'
 
 /** A wrong field. `reason` follows "because", and `fix` says in sentences what to write. */
-export type VolumeMistake = { readonly reason: string; readonly fix: string; readonly source: Source }
+export type VolumeMistake = {
+  readonly reason: string
+  readonly fix: string
+  readonly source: Source
+}
 
 const missingError =
   /no such file|not found|enoent|not exist|no module|(not|n't|unable to) (find|open|access|import|load|cd)/i
@@ -46,7 +50,11 @@ export function hiddenFile(
 }
 
 /** Undefined unless a pod has no open port, and a volume hides the configuration that opens `port`. */
-export function hiddenListener(context: DiagnosisContext, pod: Pod, port = 0): VolumeMistake | undefined {
+export function hiddenListener(
+  context: DiagnosisContext,
+  pod: Pod,
+  port = 0,
+): VolumeMistake | undefined {
   const { machinery, objects } = context
   if (!machinery || machinery.openPorts(pod).length > 0) return undefined
   for (const container of podContainers(pod)) {

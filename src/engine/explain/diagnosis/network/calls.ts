@@ -3,7 +3,7 @@
 import type { Container, Service } from '../../../api/generated/core-v1'
 
 import { callsAnnotation } from '../../../lab/calls/annotation'
-import type { ServiceCall, CallSource } from '../../../lab/calls/call'
+import type { CallSource, ServiceCall } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
 import { mayCreate } from '../../../lab/calls/operators'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
@@ -29,7 +29,10 @@ import { readySince } from './ready-since'
  * The calls of each container's spec, with the lists of objects that they were found in. Keyed weakly,
  * because a search takes about a millisecond, and its inputs rarely change.
  */
-const callsCache = new WeakMap<Container, { lists: readonly unknown[]; calls: readonly ServiceCall[] }>()
+const callsCache = new WeakMap<
+  Container,
+  { lists: readonly unknown[]; calls: readonly ServiceCall[] }
+>()
 
 /** Matches the commands with which scripts wait for a host, and captures its name. */
 const hostCheck =
@@ -79,7 +82,10 @@ function callTo(
 }
 
 /** Returns the Services that a container's script waits for. */
-function checkedHosts(objects: IndexedObjects, { pod, spec }: PodContainer): readonly ServiceCall[] {
+function checkedHosts(
+  objects: IndexedObjects,
+  { pod, spec }: PodContainer,
+): readonly ServiceCall[] {
   const { namespace = 'default' } = pod.metadata
   return [...commandLineOf(spec).matchAll(hostCheck)].flatMap(([, name = '', rest]) => {
     const isLocal = !rest || rest.startsWith('.$') || rest.startsWith(`.${namespace}`)
@@ -106,11 +112,18 @@ function namedServices(objects: IndexedObjects, container: PodContainer): readon
 }
 
 /** Undefined if the call's Service doesn't exist. */
-export function serviceOf({ objects }: DiagnosisContext, { target }: ServiceCall): Service | undefined {
+export function serviceOf(
+  { objects }: DiagnosisContext,
+  { target }: ServiceCall,
+): Service | undefined {
   return 'name' in target ? objects.get('Service', `${target.namespace}/${target.name}`) : undefined
 }
 
-function callSource(context: DiagnosisContext, container: PodContainer, { source }: ServiceCall): Source {
+function callSource(
+  context: DiagnosisContext,
+  container: PodContainer,
+  { source }: ServiceCall,
+): Source {
   const { pod, path } = container
   if (source.type === 'annotation') {
     return context.podSource(pod, ['metadata', 'annotations', callsAnnotation])

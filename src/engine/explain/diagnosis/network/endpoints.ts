@@ -248,7 +248,11 @@ function hasDefaultTargetPort({ metadata, spec }: Service): boolean {
 function deafVerdict(
   context: DiagnosisContext,
   service: Service,
-  { port, backend, isStranger }: { port: ServicePort; backend: ServingEndpoint; isStranger: boolean },
+  {
+    port,
+    backend,
+    isStranger,
+  }: { port: ServicePort; backend: ServingEndpoint; isStranger: boolean },
 ): Verdict {
   const machinery = context.machinery as Machinery
   const { pod, targetPort = 0 } = backend as ServingEndpoint & { readonly pod: Pod }

@@ -26,13 +26,13 @@ import { sliceWait } from '../workloads/slice-wait'
 import { workloadsOf } from '../workloads/workload-list'
 import { dnsService } from './dns-service'
 import {
-  type ServingEndpoint,
   backendsOf,
   deliveryVerdict,
   isAlive,
   isListening,
   listenerVerdict,
   nodeViews,
+  type ServingEndpoint,
 } from './endpoints'
 import { addressVerdict } from './external-addresses'
 import { callersOf, policyVerdict } from './policies'

@@ -31,7 +31,7 @@ import {
   stateTaint,
   suitableNodes,
 } from './node-fit'
-import { type SchedulerFilter, readVerdict } from './scheduler-verdict'
+import { readVerdict, type SchedulerFilter } from './scheduler-verdict'
 
 /** A scheduler that runs has answered by then. */
 const scheduleTime = seconds(15)

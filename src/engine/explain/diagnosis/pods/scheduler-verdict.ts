@@ -79,7 +79,9 @@ export function readVerdict(message: string): SchedulerVerdict {
   const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(summary) ?? []
   const found = list.split(/, (?=\d)/).flatMap((part) => {
     const [, count = '', reason = ''] = /^(\d+) (?:node\(s\) )?(.*)$/.exec(part) ?? []
-    const filter = (Object.keys(filters) as SchedulerFilter[]).find((one) => filters[one][0].test(reason))
+    const filter = (Object.keys(filters) as SchedulerFilter[]).find((one) =>
+      filters[one][0].test(reason),
+    )
     return filter ? [{ filter, count: Number(count) }] : []
   })
   // Masters are tainted in every cluster, so taints are mentioned only if they are the only reason.

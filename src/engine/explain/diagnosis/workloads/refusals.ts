@@ -215,7 +215,10 @@ const rules = [
 ]
 
 /** Undefined if the reason for the refusal is gone, so that the controller's next try may succeed. */
-export function refusalVerdict(context: DiagnosisContext, refusal: WorkloadRefusal): Verdict | undefined {
+export function refusalVerdict(
+  context: DiagnosisContext,
+  refusal: WorkloadRefusal,
+): Verdict | undefined {
   const { workload, message } = refusal
   const spec = templateOf(workload)?.spec ?? { containers: [] }
   const refused = { ...refusal, namespace: workload.metadata.namespace, spec }

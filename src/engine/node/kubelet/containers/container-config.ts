@@ -131,7 +131,10 @@ function variableValue(
  * Replaces each `$(NAME)` with its value in the first environment that defines it. `$$(NAME)` is an
  * escape, and undefined names are left as they are.
  */
-export function expandEnvReferences(text: string, ...environments: readonly EnvVariables[]): string {
+export function expandEnvReferences(
+  text: string,
+  ...environments: readonly EnvVariables[]
+): string {
   if (!text.includes('$')) return text
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name: string | undefined) => {
     if (name === undefined) return '$'

@@ -16,10 +16,10 @@ import {
   conditionOf,
   nextPressure,
   noPressure,
-  type SignalObservation,
   observe,
   type PressureCondition,
   resourceOf,
+  type SignalObservation,
 } from './pressure'
 import { type EvictionCandidate, evictionMessage, rankForEviction } from './ranking'
 import { reclaimDisk } from './reclaim'

@@ -2,7 +2,13 @@
 // eviction manager's `synchronize`.
 import type { Micros } from '../../../sim/time'
 import type { NodeUsage } from '../../runtime/cri'
-import { bytesOf, type EvictionPolicy, type EvictionSignal, signals, type Threshold } from './thresholds'
+import {
+  bytesOf,
+  type EvictionPolicy,
+  type EvictionSignal,
+  signals,
+  type Threshold,
+} from './thresholds'
 
 export type PressureCondition = 'MemoryPressure' | 'DiskPressure'
 export type StarvedResource = 'memory' | 'ephemeral-storage'

@@ -10,7 +10,7 @@ import {
 import { podAmounts } from '../../../api/workloads/pod-resources'
 import type { PodUsage } from '../pod-usage'
 import { containersOf, initContainersOf } from '../pod-view'
-import { type SignalObservation, resourceOf, type StarvedResource } from './pressure'
+import { resourceOf, type SignalObservation, type StarvedResource } from './pressure'
 
 export interface EvictionCandidate {
   readonly pod: Pod
@@ -58,7 +58,10 @@ const formatBytes = (bytes: number): string => formatQuantity(quantityOf(bytes, 
 const formatPages = (bytes: number, round: (pages: number) => number): string =>
   formatBytes(round(bytes / 4_096) * 4_096)
 
-export function evictionMessage({ pod, usage }: EvictionCandidate, observation: SignalObservation): string {
+export function evictionMessage(
+  { pod, usage }: EvictionCandidate,
+  observation: SignalObservation,
+): string {
   const { threshold, thresholdBytes, availableBytes } = observation
   const resource = resourceOf(threshold.signal)
   let message = `The node was low on resource: ${resource}. `

@@ -9,9 +9,9 @@ import { containerStartKey } from '../../runtime/cri'
 import type { PodUsage } from '../pod-usage'
 import type { StorageViolation } from './local-storage'
 import {
-  type SignalObservation,
   type PressureCondition,
   resourceOf,
+  type SignalObservation,
   type StarvedResource,
 } from './pressure'
 import type { EvictionCandidate, Standing } from './ranking'
@@ -70,7 +70,12 @@ export function recordPressureEnd(
   return addNodeStep(env, node, because, { verb: 'pressureEnd', text, detail: { condition } })
 }
 
-function addEvictionStep(env: ProcessEnv, pod: Pod, because: EventCause, detail: EvictionDetail): EventCause {
+function addEvictionStep(
+  env: ProcessEnv,
+  pod: Pod,
+  because: EventCause,
+  detail: EvictionDetail,
+): EventCause {
   const object = stepObject('Pod', pod)
   const text = `evicted pod ${pod.metadata.name}`
   const action = {

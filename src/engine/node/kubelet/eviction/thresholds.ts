@@ -73,7 +73,11 @@ export function bytesOf(amount: Amount, capacityBytes: number): number {
 }
 
 /** Returns the bytes that a signal's hard threshold keeps free. 0 if it has none. */
-export function hardReservation(policy: EvictionPolicy, signal: EvictionSignal, capacity: number): number {
+export function hardReservation(
+  policy: EvictionPolicy,
+  signal: EvictionSignal,
+  capacity: number,
+): number {
   const hard = policy.thresholds.find((one) => one.signal === signal && one.gracePeriod === 0)
   return hard ? bytesOf(hard.value, capacity) : 0
 }

@@ -39,7 +39,7 @@ const subresources: ReadonlyMap<string, readonly string[]> = new Map([
 ])
 
 /**
- * The kubelet's check of its clients. The run and the mirror each have their own, so that the
+ * The kubelet's check of its clients. The run and the read-only loop each have their own, so that the
  * user's reads don't fill the cache that the run uses.
  */
 export class AuthFilter {

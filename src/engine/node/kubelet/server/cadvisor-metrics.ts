@@ -1,7 +1,7 @@
 // The text of `/metrics/cadvisor`: cAdvisor's `PrometheusCollector`, with the kubelet's labels.
 
 import { qosClass } from '../../../api/kinds/pod/qos'
-import type { PodStats, Throttling, StatsUsage } from '../../../api/kubelet-stats'
+import type { PodStats, StatsUsage, Throttling } from '../../../api/kubelet-stats'
 import { mustQuantity, quantityValue } from '../../../api/machinery/quantity'
 import { cfsPeriod, quotaOf, sharesOf } from '../../../sim/cpu-weights'
 import type { MachineHost } from '../../../sim/process'

@@ -29,7 +29,7 @@ const debuggingPaths =
 export class KubeletServer {
   readonly #env: ProcessEnv
   readonly #host: KubeletServerHost
-  /** The filters of the run and of the mirror, each created at its first request. */
+  /** The filters of the run and of the read-only loop, each created at its first request. */
   #filters: Map<ProcessEnv, AuthFilter> | undefined
 
   constructor(env: ProcessEnv, host: KubeletServerHost) {
@@ -42,7 +42,7 @@ export class KubeletServer {
     const { enableServer, healthzPort, readOnlyPort } = this.#host.options.configuration
     if (enableServer) {
       env.network.listen(kubeletPort, this.#service(env))
-      env.mirror.network.listen(kubeletPort, this.#service(env.mirror))
+      env.readOnly.network.listen(kubeletPort, this.#service(env.readOnly))
       this.#listen(kubeletPort, { handle: (request) => env.spawn(this.#serveHttps(request)) })
     }
     this.#listen(readOnlyPort, {
@@ -67,7 +67,7 @@ export class KubeletServer {
     if (port !== 0 && !host.find(hostServerName(port))) host.provide(hostServerName(port), server)
   }
 
-  /** Creates the service for the API server's calls, in the run or in the mirror. */
+  /** Creates the service for the API server's calls, in the run or in the read-only loop. */
   #service(env: ProcessEnv): Service {
     return {
       onCall: (request, reply) =>

@@ -110,7 +110,9 @@ export function mountsOf(
   const uses = devices ? [...(volumeMounts ?? []), ...devices] : volumeMounts
   const mounts = uses?.map((mount) => mountOf(pod, mount, sources))
   const failed = mounts?.find((mount) => typeof mount === 'string')
-  return failed ? `${failed} of container "${container.name}"` : (mounts as ContainerMount[] | undefined)
+  return failed
+    ? `${failed} of container "${container.name}"`
+    : (mounts as ContainerMount[] | undefined)
 }
 
 function mountOf(pod: Pod, mount: VolumeMount, sources: VolumeSources): ContainerMount | string {

@@ -4,7 +4,7 @@ import type { Machine } from '../../../sim/machine'
 import type { ProcessEnv } from '../../../sim/process'
 import { Simulation } from '../../../sim/simulation'
 import { seconds } from '../../../sim/time'
-import type { NetworkPayload, IpProtocol } from '../../../userland/net/network'
+import type { IpProtocol, NetworkPayload } from '../../../userland/net/network'
 import type { HttpOutcome, PodPort } from '../../../userland/net/pod-port'
 import { type Datapath, datapath, datapathServiceName } from '../datapath'
 import { type KernelNetwork, kernelNetwork } from '../kernel'
@@ -179,7 +179,11 @@ export class TestNetwork {
   }
 
   /** Sends a payload, and advances virtual time until it has a response or has timed out. */
-  send(from: TestPod | TestNode | 'internet', to: RequestTarget, payload: NetworkPayload): HttpOutcome {
+  send(
+    from: TestPod | TestNode | 'internet',
+    to: RequestTarget,
+    payload: NetworkPayload,
+  ): HttpOutcome {
     const isPod = typeof from === 'object' && 'node' in from
     const source = from === 'internet' ? from : isPod ? { ip: from.ip } : 'node'
     const machineName = from === 'internet' ? 'outside' : isPod ? from.node.name : from.name

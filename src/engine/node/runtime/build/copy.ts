@@ -62,7 +62,11 @@ export interface BuildCopyResult {
 }
 
 /** Copies files into a build stage, for a Dockerfile's COPY or ADD. */
-export function copyInto(stage: BuildStage, from: CopySource, options: BuildCopyOptions): BuildCopyResult {
+export function copyInto(
+  stage: BuildStage,
+  from: CopySource,
+  options: BuildCopyOptions,
+): BuildCopyResult {
   const { sources, target, now } = options
   const found = sources.map((source) => matchSource(from, source, options))
   const isOptional = (source: string) => source.includes('*') && found.flat().length > 0
@@ -129,7 +133,11 @@ function splitPath(path: string): readonly [directory: string, file: string] {
  * Returns the files and directories that a source path or glob matches, such as `.`, `src/` or
  * `*.txt`.
  */
-function matchSource(from: CopySource, source: string, options: BuildCopyOptions): readonly Match[] {
+function matchSource(
+  from: CopySource,
+  source: string,
+  options: BuildCopyOptions,
+): readonly Match[] {
   const { target, now } = options
   const segments = source.split('/').filter((segment) => segment !== '' && segment !== '.')
   const files = new FileSystem([{ at: '', tree: new FileTree(from.files) }], () => now).for(root)

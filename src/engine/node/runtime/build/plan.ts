@@ -24,11 +24,17 @@ export function planStages(
 }
 
 /** Finds a stage by its name or its number. */
-export const findStage = (stages: readonly BuildStagePlan[], name: string): BuildStagePlan | undefined =>
+export const findStage = (
+  stages: readonly BuildStagePlan[],
+  name: string,
+): BuildStagePlan | undefined =>
   stages.find((stage, index) => stage.name === name.toLowerCase() || `${index}` === name)
 
 /** Returns the target and the stages that it needs, in their order. BuildKit skips the others. */
-export function neededStages(stages: readonly BuildStagePlan[], target: BuildStagePlan): BuildStagePlan[] {
+export function neededStages(
+  stages: readonly BuildStagePlan[],
+  target: BuildStagePlan,
+): BuildStagePlan[] {
   const needed = new Set([target])
   for (const stage of needed) {
     const flags = stage.instructions.flatMap(({ text }) => splitFlags(text).all)

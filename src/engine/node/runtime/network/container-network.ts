@@ -9,7 +9,6 @@ import {
   type DialOptions,
   type HttpRequest,
   type HttpResponse,
-  type SocketNetwork,
   type NetworkError,
   type NetworkPayload,
   type NetworkResult,
@@ -17,6 +16,7 @@ import {
   type ProtocolMessage,
   type ResolveOptions,
   type Socket,
+  type SocketNetwork,
   transportOf,
   type UnseenFailure,
 } from '../../../userland/net/network'

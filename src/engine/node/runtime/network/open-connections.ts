@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
-import { type TcpConnection, keepaliveTimeout } from '../../../userland/net/connection'
+import { keepaliveTimeout, type TcpConnection } from '../../../userland/net/connection'
 import { type HttpResponse, noResponse } from '../../../userland/net/network'
 
 const expiryCheckIntervalMin: Micros = seconds(1)

@@ -5,8 +5,8 @@ import { goQuote } from '../../../std/go-text'
 import { fieldOf } from '../../../std/plain-object'
 import { parseVersion } from '../templates/semver'
 import type { Values } from '../templates/values'
-import type { Dependency, Lock, ChartMetadata } from './chart'
-import { decodeStruct, fileText, type DecodedType, type Struct } from './decode'
+import type { ChartMetadata, Dependency, Lock } from './chart'
+import { type DecodedType, decodeStruct, fileText, type Struct } from './decode'
 import { HelmError } from './error'
 
 const strings = (names: string): Struct['fields'] =>

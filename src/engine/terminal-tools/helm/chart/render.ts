@@ -13,7 +13,13 @@ import { coalesceValues } from './coalesce'
 import { fileText } from './decode'
 import { processDependencies, satisfies } from './dependencies'
 import { HelmError } from './error'
-import { type Hook, joinManifests, type ChartManifest, type ChartYaml, sortManifests } from './manifests'
+import {
+  type ChartManifest,
+  type ChartYaml,
+  type Hook,
+  joinManifests,
+  sortManifests,
+} from './manifests'
 import { chartObject } from './metadata'
 import { validateValues } from './schema'
 

@@ -14,7 +14,11 @@ import { readRelease } from '../release/storage'
 
 const operand = { usage: 'RELEASE_NAME', args: [1, 1], flags: [revisionFlag] } as const
 
-function textCommand(name: string, short: string, format: (release: Release) => string): HelmCommand {
+function textCommand(
+  name: string,
+  short: string,
+  format: (release: Release) => string,
+): HelmCommand {
   return {
     ...operand,
     name,

@@ -9,8 +9,8 @@ import { failureOf, inContext } from '../errors'
 import { boolFlag } from '../flags'
 import { ReleaseApplier } from '../release/applier'
 import {
-  type HelmDryRun,
   deployFlags,
+  type HelmDryRun,
   readApplyMethod,
   shouldRollBack,
   shouldWait,

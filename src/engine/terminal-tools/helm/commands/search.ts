@@ -116,4 +116,8 @@ const hub: HelmCommand = {
   },
 }
 
-export const search: HelmCommand = { name: 'search', short: 'search for charts', commands: [hub, repo] }
+export const search: HelmCommand = {
+  name: 'search',
+  short: 'search for charts',
+  commands: [hub, repo],
+}

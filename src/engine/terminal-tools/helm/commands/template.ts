@@ -6,7 +6,7 @@ import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { HelmCall, HelmCommand } from '../call'
 import { assumedCapabilities } from '../chart/capabilities'
 import { HelmError } from '../chart/error'
-import { joinManifests, type ChartYaml, splitManifests } from '../chart/manifests'
+import { type ChartYaml, joinManifests, splitManifests } from '../chart/manifests'
 import { RenderError, type RenderedChart, renderChart } from '../chart/render'
 import { nameAndChart, nameFlags } from '../chart/render-call'
 import { inContext } from '../errors'
@@ -93,7 +93,11 @@ function* printRendered(call: HelmCall, name: string, rendered: RenderedChart): 
   yield* call.print(`${all.map(({ path }) => `wrote ${directory}/${path}\n`).join('')}\n`)
 }
 
-function* printSources(call: HelmCall, sources: readonly ChartYaml[], hooks: ChartYaml[]): Task<void> {
+function* printSources(
+  call: HelmCall,
+  sources: readonly ChartYaml[],
+  hooks: ChartYaml[],
+): Task<void> {
   const text = `${joinManifests(sources).trim()}\n${joinManifests(hooks)}`
   const selected = call.flags.list('show-only').flatMap((pattern) => {
     const matches = pathMatcher(pattern)

@@ -134,7 +134,11 @@ function currentRevision(name: string, history: readonly Release[]): Release {
 }
 
 /** Helm's `reuseValues`. Without a flag, the old values survive only if there are no new ones. */
-function withReusedValues({ flags }: HelmCall, input: ReleaseInput, current: Release): ReleaseInput {
+function withReusedValues(
+  { flags }: HelmCall,
+  input: ReleaseInput,
+  current: Release,
+): ReleaseInput {
   if (flags.is('reset-values')) return input
   const old = copyValues(current.config ?? {})
   if (!flags.is('reuse-values') && !flags.is('reset-then-reuse-values')) {

@@ -8,7 +8,12 @@ import { chartFromFiles } from '../chart/load'
 import { joinManifests } from '../chart/manifests'
 import { RenderError, renderChart } from '../chart/render'
 import { messageOf } from '../errors'
-import { capabilitiesOf, installedReleases, previewHost, type ChartSnapshot } from './cluster-snapshot'
+import {
+  type ChartSnapshot,
+  capabilitiesOf,
+  installedReleases,
+  previewHost,
+} from './cluster-snapshot'
 
 /** Renders what `helm upgrade` would for the chart's release, or `helm install` if it has none. */
 export function previewChart(

@@ -10,7 +10,10 @@ import type { LintFinding } from './finding'
 const requestUrl = /^[a-z][a-z\d+.-]*:/i
 
 /** `raw` is the file as it was parsed, with its unknown fields and original types. */
-export function* lintChartFile(metadata: Partial<ChartMetadata>, raw: Fields): Generator<LintFinding> {
+export function* lintChartFile(
+  metadata: Partial<ChartMetadata>,
+  raw: Fields,
+): Generator<LintFinding> {
   const { name, apiVersion = '', version = '', icon } = metadata
   const known = Object.keys(metadataStruct.fields).map((field) => field.toLowerCase())
   const unknown = Object.keys(raw).find((key) => !known.includes(key.toLowerCase()))

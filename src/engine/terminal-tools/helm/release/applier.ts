@@ -11,7 +11,7 @@ import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { failureOf, forEachJoined, inContext } from '../errors'
 import type { Release } from './release'
-import { deleteTargets, findTarget, isKept, pathOf, readLive, type ReleaseObject } from './targets'
+import { deleteTargets, findTarget, isKept, pathOf, type ReleaseObject, readLive } from './targets'
 
 const fieldManager = 'helm'
 

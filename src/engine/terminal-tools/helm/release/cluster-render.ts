@@ -73,7 +73,10 @@ export function* renderWithHost<T>(
   )
 }
 
-function* fetchAnswer({ client }: HelmCall, [apiVersion, kind, namespace, name]: Query): Task<Answer> {
+function* fetchAnswer(
+  { client }: HelmCall,
+  [apiVersion, kind, namespace, name]: Query,
+): Task<Answer> {
   const resource = yield* client.kind(apiVersion, kind)
   if (!resource) {
     if ((yield* client.resources()).some((other) => apiVersionOf(other) === apiVersion))

@@ -78,7 +78,11 @@ export class HookRunner {
     if (error) throw new HelmError(error)
   }
 
-  *#deleteByPolicy(hook: ReleaseHook, targets: readonly ReleaseObject[], policy: string): Task<void> {
+  *#deleteByPolicy(
+    hook: ReleaseHook,
+    targets: readonly ReleaseObject[],
+    policy: string,
+  ): Task<void> {
     const policies = hook.delete_policies?.length ? hook.delete_policies : ['before-hook-creation']
     // Deleting a CRD would delete all of its objects.
     if (hook.kind === 'CustomResourceDefinition' || !policies.includes(policy)) return

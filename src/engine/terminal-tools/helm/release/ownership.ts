@@ -6,7 +6,7 @@ import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
 import { inContext } from '../errors'
 import type { Release } from './release'
-import { buildTargets, readLive, type ReleaseObject } from './targets'
+import { buildTargets, type ReleaseObject, readLive } from './targets'
 
 const ownerLabels = { 'app.kubernetes.io/managed-by': 'Helm' }
 
@@ -16,7 +16,11 @@ const ownerAnnotations = ({ name, namespace }: Release) => ({
 })
 
 /** Returns a release's objects with the ownership metadata. `subject` names it in errors. */
-export function* ownedTargets(call: HelmCall, release: Release, subject = 'release'): Task<ReleaseObject[]> {
+export function* ownedTargets(
+  call: HelmCall,
+  release: Release,
+  subject = 'release',
+): Task<ReleaseObject[]> {
   const context = `unable to build kubernetes objects from ${subject} manifest`
   return (yield* inContext(context, buildTargets(call, release.manifest))).map((target) => {
     const { metadata } = target.object

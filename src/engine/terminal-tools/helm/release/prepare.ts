@@ -9,7 +9,7 @@ import { defaultCapabilities } from '../chart/capabilities'
 import type { Chart } from '../chart/chart'
 import { checkInstallable, missingDependencies } from '../chart/dependencies'
 import { HelmError } from '../chart/error'
-import { joinManifests, type ChartManifest } from '../chart/manifests'
+import { type ChartManifest, joinManifests } from '../chart/manifests'
 import { renderChart } from '../chart/render'
 import { readValueFlags, valueFlags } from '../chart/value-flags'
 import { boolFlag } from '../flags'
@@ -78,7 +78,11 @@ export function* validateDeployFlags(call: HelmCall): Task<HelmDryRun> {
 }
 
 /** Renders a pending revision: an upgrade that follows `last`, or else an install. */
-export function* prepareRelease(call: HelmCall, input: ReleaseInput, last?: Release): Task<Release> {
+export function* prepareRelease(
+  call: HelmCall,
+  input: ReleaseInput,
+  last?: Release,
+): Task<Release> {
   const { name, chart, values, dryRun } = input
   const { flags, namespace } = call
   const version = (last?.version ?? 0) + 1

@@ -78,7 +78,9 @@ function jobFailure(job: Job): UnreadyReason | undefined {
   )
 }
 
-const rules: { readonly [type: string]: (object: never, now: Micros) => UnreadyReason | undefined } = {
+const rules: {
+  readonly [type: string]: (object: never, now: Micros) => UnreadyReason | undefined
+} = {
   'apps/v1/Deployment': (deployment: Deployment) => {
     const { spec, status } = deployment
     const reason = findCondition(deployment, 'Progressing')?.reason

@@ -53,7 +53,10 @@ const identityOf = ({ resource, namespace, name }: ReleaseObject) =>
   `${resource.group}/${resource.kind}/${namespace}/${name}`
 
 /** Returns the entry of `targets` for the same object as `target`, in any API version. */
-export const findTarget = (targets: readonly ReleaseObject[], target: ReleaseObject): ReleaseObject | undefined =>
+export const findTarget = (
+  targets: readonly ReleaseObject[],
+  target: ReleaseObject,
+): ReleaseObject | undefined =>
   targets.find((other) => other.name === target.name && identityOf(other) === identityOf(target))
 
 /** Returns the object in the cluster. Undefined if it doesn't exist. */

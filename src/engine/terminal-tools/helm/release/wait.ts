@@ -10,7 +10,7 @@ import { ServerFailure } from '../../kubectl/failure'
 import { watchObject } from '../../kubectl/watch-object'
 import type { HelmCall } from '../call'
 import { HelmError } from '../chart/error'
-import { completionProblem, type UnreadyReason, readinessProblem } from './readiness'
+import { completionProblem, readinessProblem, type UnreadyReason } from './readiness'
 import type { ReleaseObject } from './targets'
 
 type Goal = 'ready' | 'complete' | 'deleted'
@@ -25,7 +25,11 @@ const retryDelay = seconds(1)
 const serviceDelay = seconds(1)
 
 /** Throws unless all targets reach the goal. The error has a line for each that didn't. */
-export function* waitUntil(call: HelmCall, targets: readonly ReleaseObject[], goal: Goal): Task<void> {
+export function* waitUntil(
+  call: HelmCall,
+  targets: readonly ReleaseObject[],
+  goal: Goal,
+): Task<void> {
   const start = call.env.now()
   const deadline = start + (call.flags.duration('timeout') || fallbackTimeout)
   const errors: string[] = []
@@ -84,7 +88,11 @@ function* watchTarget(
   return problem
 }
 
-function problemOf(call: HelmCall, live: KubeObject | undefined, goal: Goal): UnreadyReason | undefined {
+function problemOf(
+  call: HelmCall,
+  live: KubeObject | undefined,
+  goal: Goal,
+): UnreadyReason | undefined {
   // An object without a deletion timestamp has been created again.
   if (goal === 'deleted')
     return live?.metadata.deletionTimestamp ? readinessProblem(live, call.env.now()) : undefined

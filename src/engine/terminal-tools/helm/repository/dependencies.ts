@@ -12,7 +12,7 @@ import { loadChart } from '../chart/load'
 import { toYaml } from '../templates/values'
 import { namesIn, writeFile } from './files'
 import { ociError, schemeOf } from './getter'
-import { archiveName, digestOf, type ChartVersion, versionMatcher } from './index-file'
+import { archiveName, type ChartVersion, digestOf, versionMatcher } from './index-file'
 import { downloadEntry } from './locate'
 import { lockDigest } from './lock'
 import {

@@ -12,7 +12,7 @@ import { boolFlag, stringFlag } from '../flags'
 import { builtInHint } from './built-in'
 import { readFile, writeFile } from './files'
 import { fetchFile, getterFlags, resolveUrl, schemeOf } from './getter'
-import { digestOf, findEntry, type ChartVersion } from './index-file'
+import { type ChartVersion, digestOf, findEntry } from './index-file'
 import { downloadIndex, readCachedIndex, readRepositories, unreachable } from './repositories'
 
 export const versionFlags: readonly Flag[] = [
@@ -75,7 +75,11 @@ export function* downloadChart(call: HelmCall, reference: string): Task<ChartFil
 }
 
 /** Returns the archive of an index entry, from Helm's content cache if it is there. */
-export function* downloadEntry(call: HelmCall, repository: string, entry: ChartVersion): Task<ChartFile> {
+export function* downloadEntry(
+  call: HelmCall,
+  repository: string,
+  entry: ChartVersion,
+): Task<ChartFile> {
   if (!entry.urls[0]) throw new HelmError(`chart "${entry.name}" has no downloadable URLs`)
   const { files } = call.env
   const url = resolveUrl(repository, entry.urls[0])

@@ -59,7 +59,10 @@ export function* downloadIndex(call: HelmCall, { name, url }: HelmRepository): T
 }
 
 /** Downloads each index, and prints the result. Returns the URLs of those that failed. */
-export function* updateIndexes(call: HelmCall, repositories: readonly HelmRepository[]): Task<string[]> {
+export function* updateIndexes(
+  call: HelmCall,
+  repositories: readonly HelmRepository[],
+): Task<string[]> {
   const failed: string[] = []
   for (const { name, url } of repositories) {
     const isUnmanaged = name.startsWith(unmanagedPrefix)

@@ -5,15 +5,15 @@ import { ExecError, executeTemplate, isLimitError } from '../../../std/go-templa
 import { builtinFunctions } from '../../../std/go-template/functions'
 import {
   checkLength,
-  TemplateLimitError,
   spend,
   spendOnCharacters,
+  TemplateLimitError,
   withLimits,
 } from '../../../std/go-template/limits'
 import { parseTemplate } from '../../../std/go-template/parse'
 import { type Functions, func } from '../../../std/go-template/signature'
 import { fail, isBlank, type Template, TemplateError } from '../../../std/go-template/syntax'
-import { fromUnstructured, isDict, type GoValue } from '../../../std/go-template/values'
+import { fromUnstructured, type GoValue, isDict } from '../../../std/go-template/values'
 import { compareText, goQuote } from '../../../std/go-text'
 import { baseName } from '../../../userland/shell/programs/files/paths'
 import { formatFunctions } from './formats'

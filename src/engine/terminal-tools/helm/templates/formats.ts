@@ -3,7 +3,7 @@ import { parse, TomlDate, TomlError } from 'smol-toml'
 import { spend, spendOnText } from '../../../std/go-template/limits'
 import { type Functions, func } from '../../../std/go-template/signature'
 import { fail } from '../../../std/go-template/syntax'
-import { type Dict, isDict, isTrue, type GoValue } from '../../../std/go-template/values'
+import { type Dict, type GoValue, isDict, isTrue } from '../../../std/go-template/values'
 import { compareText, goFloat } from '../../../std/go-text'
 import { DEPTH_MAX } from '../../../std/json'
 import { compareKeys } from '../../kubectl/printers/yaml-keys'
@@ -26,7 +26,8 @@ const tokenSteps = 60
 /** Helm's decoders don't fail. They return the error's message in their result. */
 const mapOrError = (result: Decoded<GoValue>): GoValue =>
   result.ok ? result.value : { Error: result.error }
-const listOrError = (result: Decoded<GoValue>): GoValue => (result.ok ? result.value : [result.error])
+const listOrError = (result: Decoded<GoValue>): GoValue =>
+  result.ok ? result.value : [result.error]
 
 export const formatFunctions: Functions = {
   ...withMustVariants({

@@ -6,6 +6,7 @@ import { nested, spend, spendOnCharacters, spendOnText } from '../../../std/go-t
 import { func } from '../../../std/go-template/signature'
 import {
   type Dict,
+  type GoValue,
   goType,
   Int,
   integerOf,
@@ -13,7 +14,6 @@ import {
   keysOf,
   kindOf,
   namedTypeOf,
-  type GoValue,
   withType,
 } from '../../../std/go-template/values'
 import { escapeHtml } from '../../../std/go-text'

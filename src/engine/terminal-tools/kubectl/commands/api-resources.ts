@@ -1,7 +1,7 @@
 // `kubectl api-resources`. Mirrors `APIResourceOptions.RunAPIResources` in k8s.io/kubectl.
 import { staleDiscoveryMessage } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
-import { type ResourceVersionInfo, fullName, groupVersionOf } from '../../../client/discovery'
+import { fullName, groupVersionOf, type ResourceVersionInfo } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import { compareText } from '../../../std/go-text'
 import type { Flags } from '../../../std/pflag/flags'
@@ -63,7 +63,10 @@ const matchesFlags = (flags: Flags) => (resource: ResourceVersionInfo) => {
   )
 }
 
-function sortResources(found: readonly ResourceVersionInfo[], order: string): readonly ResourceVersionInfo[] {
+function sortResources(
+  found: readonly ResourceVersionInfo[],
+  order: string,
+): readonly ResourceVersionInfo[] {
   if (order === 'name') return found.toSorted((a, b) => compareText(a.resource, b.resource))
   if (order === 'kind') return found.toSorted((a, b) => compareText(a.kind, b.kind))
   return found.toSorted(

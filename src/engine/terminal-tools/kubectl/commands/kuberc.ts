@@ -6,8 +6,8 @@ import { CliFailure } from '../../cobra/failure'
 import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import {
-  type KubectlAlias,
   type CommandDefaults,
+  type KubectlAlias,
   type Preferences,
   preferencesPath,
   readPreferences,

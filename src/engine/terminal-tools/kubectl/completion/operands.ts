@@ -16,7 +16,10 @@ const kinds: OperandKind = { type: 'kinds' }
 const pods: OperandKind = { type: 'names', resource: 'pods' }
 const nodes: OperandKind = { type: 'names', resource: 'nodes' }
 const contexts: OperandKind = { type: 'config', section: 'contexts' }
-const rolloutKinds: OperandKind = { type: 'kinds', only: ['deployment', 'daemonset', 'statefulset'] }
+const rolloutKinds: OperandKind = {
+  type: 'kinds',
+  only: ['deployment', 'daemonset', 'statefulset'],
+}
 const scalableKinds: OperandKind = {
   type: 'kinds',
   only: ['deployment', 'replicaset', 'replicationcontroller', 'statefulset'],

@@ -7,7 +7,7 @@ import { withLimits } from '../../../std/go-template/limits'
 import { parseTemplate } from '../../../std/go-template/parse'
 import { type Functions, func } from '../../../std/go-template/signature'
 import { fail, type Template } from '../../../std/go-template/syntax'
-import { fromUnstructured, integerOf, type GoValue } from '../../../std/go-template/values'
+import { fromUnstructured, type GoValue, integerOf } from '../../../std/go-template/values'
 import { fieldOf } from '../../../std/plain-object'
 
 const functions: Functions = {

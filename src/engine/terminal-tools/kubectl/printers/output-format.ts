@@ -47,7 +47,9 @@ const plainFormats: { readonly [name: string]: ObjectFormatter } = {
 export const isWatchEvent = (object: object): object is { readonly object: KubeObject } =>
   Object.keys(object).join() === 'type,object'
 
-const templateFormats: { readonly [name: string]: (template: string, call: Call) => ObjectFormatter } = {
+const templateFormats: {
+  readonly [name: string]: (template: string, call: Call) => ObjectFormatter
+} = {
   'go-template': goTemplateFormat,
   template: goTemplateFormat,
   jsonpath: jsonPathFormat(pathText),

@@ -5,7 +5,13 @@ import { compareText, sortKeys } from '../../../std/go-text'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { dryRunOf } from '../writing/dry-run'
-import { type ObjectFormatter, formatNames, formatOf, outputOf, printFormatted } from './output-format'
+import {
+  formatNames,
+  formatOf,
+  type ObjectFormatter,
+  outputOf,
+  printFormatted,
+} from './output-format'
 import { typedOrder } from './typed-order'
 
 export interface PrintOptions {

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { type TableColumn, labelsText } from '../../../api/tables/column'
+import { labelsText, type TableColumn } from '../../../api/tables/column'
 import type { Table, TableRow } from '../../../api/tables/table'
 
 export interface TablePrintOptions {

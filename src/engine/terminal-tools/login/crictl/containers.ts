@@ -12,11 +12,11 @@ import { shimOf } from '../system-processes'
 import {
   type CrictlCall,
   type CrictlCommand,
+  type CrictlLabels,
   containersOf,
   findById,
   formatAge,
   hasTableOutput,
-  type CrictlLabels,
   limitOf,
   matchesLabels,
   matchesPattern,

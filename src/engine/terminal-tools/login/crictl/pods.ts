@@ -9,10 +9,10 @@ import { shimOf } from '../system-processes'
 import {
   type CrictlCall,
   type CrictlCommand,
+  type CrictlLabels,
   findById,
   formatAge,
   hasTableOutput,
-  type CrictlLabels,
   limitOf,
   matchesLabels,
   matchesPattern,

@@ -1,13 +1,13 @@
 // The subcommands of `etcdctl` that read and write keys: `get_command.go` and its siblings.
 
 import {
+  type EtcdEvent,
   etcdErrorMessages,
   fromKeyRangeEnd,
   type KeyValue,
   prefixEnd,
   type ResponseHeader,
   type WatchClosed,
-  type EtcdEvent,
 } from '../../../control-plane/etcd/rpc'
 import { Channel, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
@@ -135,7 +135,10 @@ function* get(call: MachineCall): Task<void> {
     keysOnly: flags.is('keys-only'),
     countOnly,
   }
-  const { header, count, ...found } = yield* new EtcdConnection(call).send({ type: 'range', request })
+  const { header, count, ...found } = yield* new EtcdConnection(call).send({
+    type: 'range',
+    request,
+  })
   const kvs = compare ? [...found.kvs].sort(compare).slice(0, limit || undefined) : found.kvs
   const more = !countOnly && kvs.length < count
   // Each format encodes every value, so only the selected one is built.

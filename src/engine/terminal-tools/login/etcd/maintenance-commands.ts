@@ -3,8 +3,8 @@
 
 import type { EtcdResponses } from '../../../control-plane/etcd/responses'
 import type {
-  EtcdAlarm,
   AlarmResponse,
+  EtcdAlarm,
   EtcdRequest,
   StatusResponse,
 } from '../../../control-plane/etcd/rpc'
@@ -170,7 +170,8 @@ function* describeAlarms(connection: EtcdConnection): Task<string | undefined> {
   return types.length > 0 ? `Active Alarm(s): ${types.join('')}` : undefined
 }
 
-const formatAlarm = ({ memberId, type }: EtcdAlarm) => `memberID:${idToNumber(memberId)} alarm:${type} `
+const formatAlarm = ({ memberId, type }: EtcdAlarm) =>
+  `memberID:${idToNumber(memberId)} alarm:${type} `
 
 function printAlarms(call: MachineCall, { header, alarms }: AlarmResponse): Task<void> {
   const list = alarms.map(({ memberId }) => ({ memberID: idToNumber(memberId), alarm: 1 }))

@@ -34,14 +34,20 @@ export const memberCommands: Commands = {
   'member promote': {
     short: 'Promotes a non-voting member in the cluster',
     *run(call) {
-      const response = yield* new EtcdConnection(call).send({ type: 'memberPromote', id: idOf(call) })
+      const response = yield* new EtcdConnection(call).send({
+        type: 'memberPromote',
+        id: idOf(call),
+      })
       yield* printChange(call, 'promoted in', response)
     },
   },
   'member remove': {
     short: 'Removes a member from the cluster',
     *run(call) {
-      const response = yield* new EtcdConnection(call).send({ type: 'memberRemove', id: idOf(call) })
+      const response = yield* new EtcdConnection(call).send({
+        type: 'memberRemove',
+        id: idOf(call),
+      })
       yield* printChange(call, 'removed from', response)
     },
   },

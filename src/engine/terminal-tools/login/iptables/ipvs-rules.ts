@@ -5,9 +5,9 @@ import { addForwarding, addMasquerade, type ProxyTables, rejectOptions } from '.
 import {
   comment,
   inState,
-  type RuleMatch,
   matchLocalAddress,
   type Rule,
+  type RuleMatch,
   type TableBuilder,
 } from './table'
 

@@ -8,10 +8,10 @@ import { writeIpvsModeRules } from './ipvs-rules'
 import { writeIptablesModeRules } from './service-rules'
 import {
   comment,
+  type IptablesTable,
   inState,
   matchLocalAddress,
   type Rule,
-  type IptablesTable,
   TableBuilder,
   toPort,
 } from './table'

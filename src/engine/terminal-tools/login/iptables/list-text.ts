@@ -1,4 +1,4 @@
-import type { IptablesChain, Rule, IptablesTable } from './table'
+import type { IptablesChain, IptablesTable, Rule } from './table'
 
 export interface RuleListOptions {
   readonly isNumeric: boolean

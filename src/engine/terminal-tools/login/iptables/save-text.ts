@@ -1,5 +1,5 @@
 import { formatDate } from '../../../userland/shell/dates'
-import type { Rule, IptablesTable } from './table'
+import type { IptablesTable, Rule } from './table'
 
 export const iptablesVersion = 'v1.8.11'
 

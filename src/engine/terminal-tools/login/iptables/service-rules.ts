@@ -7,11 +7,11 @@ import type { ServicePortView } from '../proxy/service-ports'
 import {
   comment,
   inState,
-  type RuleMatch,
   matchLocalAddress,
   matchMark,
   oneIn,
   type Rule,
+  type RuleMatch,
   type TableBuilder,
   toPort,
 } from './table'

@@ -14,9 +14,9 @@ import { CliFailure, unwrapFile } from '../../cobra/failure'
 import { type KubeadmCall, kubeadmVersion, listFlag } from './call'
 import {
   type ClusterConfiguration,
+  type ConfigSection,
   defaultServiceSubnet,
   parseClusterConfiguration,
-  type ConfigSection,
 } from './cluster-configuration'
 import { readCertificate } from './pki'
 

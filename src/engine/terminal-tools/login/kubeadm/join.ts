@@ -211,7 +211,11 @@ function* bootstrapKubelet(
   const server = call.flags.is('control-plane')
     ? `https://${host.machine.ip}:6443`
     : bootstrap.server
-  writeFile(call, bootstrapKubeconfigPath, new EmbeddedKubeconfig({ ...bootstrap, server }).toString())
+  writeFile(
+    call,
+    bootstrapKubeconfigPath,
+    new EmbeddedKubeconfig({ ...bootstrap, server }).toString(),
+  )
   const value = call.flags.is('control-plane') ? '' : taints.map(formatTaint).join()
   const taintArgs = value ? [{ name: 'register-with-taints', value }] : []
   yield* writeKubeletFlags(call, [...taintArgs, ...kubeletArgs])

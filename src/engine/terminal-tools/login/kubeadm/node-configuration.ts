@@ -12,8 +12,8 @@ import { caPath, type KubeadmCall } from './call'
 import {
   type Argument,
   argumentsIn,
-  listIn,
   type ConfigSection,
+  listIn,
   unsimulatedFields,
 } from './cluster-configuration'
 import { kubeadmApiVersion } from './configuration-file'

@@ -116,7 +116,11 @@ export function renew(
   const keyPair = issueKeyPair(old, options)
   const fields = managed.file ? undefined : readKubeconfig(call, managed.name)
   if (fields) {
-    const kubeconfig = new EmbeddedKubeconfig({ ...fields, roots: [options.ca.certificate], keyPair })
+    const kubeconfig = new EmbeddedKubeconfig({
+      ...fields,
+      roots: [options.ca.certificate],
+      keyPair,
+    })
     writeFile(call, pathOf(managed.name), kubeconfig.toString())
   } else writeKeyPair(call, managed.file ?? '', keyPair)
   return true

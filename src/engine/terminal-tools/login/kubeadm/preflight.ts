@@ -23,7 +23,10 @@ const megabytesMin = 1_700
 
 const pathName = (path: string) => path.replaceAll('/', '-')
 
-export const existingFiles = ({ process }: KubeadmCall, paths: readonly string[]): PreflightProblem[] =>
+export const existingFiles = (
+  { process }: KubeadmCall,
+  paths: readonly string[],
+): PreflightProblem[] =>
   paths
     .filter((path) => process.files.exists(path))
     .map((path) => ({ name: `FileAvailable-${pathName(path)}`, message: `${path} already exists` }))
@@ -130,7 +133,10 @@ export function ignoredChecks({ flags, documents }: KubeadmCall): readonly strin
 }
 
 /** Prints a warning for each problem that the user ignores, and fails if there are others. */
-export function* reportProblems(call: KubeadmCall, problems: readonly PreflightProblem[]): Task<void> {
+export function* reportProblems(
+  call: KubeadmCall,
+  problems: readonly PreflightProblem[],
+): Task<void> {
   const ignored = ignoredChecks(call)
   let errors = ''
   for (const { name, message, isWarning } of problems) {

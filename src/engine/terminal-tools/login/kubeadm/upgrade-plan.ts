@@ -56,7 +56,11 @@ function healthCheckJob(call: KubeadmCall) {
 }
 
 /** The check `CreateJob`, which fails unless the cluster runs a pod within a minute. */
-function* checkJob(call: KubeadmCall, client: ApiClient, nodes: readonly Node[]): Task<PreflightProblem[]> {
+function* checkJob(
+  call: KubeadmCall,
+  client: ApiClient,
+  nodes: readonly Node[],
+): Task<PreflightProblem[]> {
   if (nodes.every(({ spec }) => spec.unschedulable)) {
     const reason = 'there are no schedulable Nodes in the cluster'
     yield* warn(

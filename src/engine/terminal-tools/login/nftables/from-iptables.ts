@@ -1,4 +1,4 @@
-import type { RuleMatch, Rule, IptablesTable } from '../iptables/table'
+import type { IptablesTable, Rule, RuleMatch } from '../iptables/table'
 import type { NftObject, NftTable } from './table'
 
 const hooks: { readonly [chain: string]: string } = {

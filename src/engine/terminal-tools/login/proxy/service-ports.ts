@@ -2,7 +2,7 @@
 // generated. Mirrors kube-proxy's `BaseServicePortInfo` and `CategorizeEndpoints`.
 import type { ServicePort } from '../../../api/generated/core-v1'
 import { formatAddressRange, isInRange } from '../../../api/networking/address-range'
-import type { ServiceBackend, NodeTopology } from '../../../node/network/endpoints'
+import type { NodeTopology, ServiceBackend } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import type { Destination } from '../../../node/network/rules'
 

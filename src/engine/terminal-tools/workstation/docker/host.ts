@@ -1,5 +1,5 @@
 // What `docker`, and the image commands of minikube and kind, need from the cluster.
-import type { LabCommand, DockerfileNote } from '../../../lab/commands/commands'
+import type { DockerfileNote, LabCommand } from '../../../lab/commands/commands'
 import type { ContextFile, ImagePlace } from '../../../lab/commands/docker'
 import type { InstallerName } from '../../../lab/spec/spec'
 import type { ImageManifest } from '../../../node/runtime/images/registry'

@@ -1,7 +1,7 @@
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { parseGoDuration } from '../../../std/go-duration'
-import type { HttpResponse, SocketNetwork, NetworkResult } from '../../net/network'
+import type { HttpResponse, NetworkResult, SocketNetwork } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'
 import { runAndCapture } from '../servers/execute'

@@ -5,7 +5,7 @@ import { Options, parseOptionsInto } from '../../shell/getopt'
 import type { Process } from '../../shell/process'
 import { queryMysql } from '../mysql/connector'
 import { Server } from '../servers/server'
-import { errorPage, serveFlask, type FlaskView } from './flask'
+import { errorPage, type FlaskView, serveFlask } from './flask'
 
 export const colorCodes: ReadonlyMap<string, string> = new Map([
   ['red', '#e74c3c'],

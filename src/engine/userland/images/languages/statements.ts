@@ -70,7 +70,11 @@ export function parseSimpleScript(
  * Adds an unindented assignment to `names`, or an `if`, `elif` or `else` line to `steps`. Returns
  * false for any other line.
  */
-function addPythonLine(line: string, steps: Statement[], names: Map<string, ConditionOperand>): boolean {
+function addPythonLine(
+  line: string,
+  steps: Statement[],
+  names: Map<string, ConditionOperand>,
+): boolean {
   const [, name, value = ''] = /^(\w+) *= *(.+)$/.exec(line) ?? []
   const operand = name && parseOperand(value, names)
   if (name && operand) names.set(name, operand)

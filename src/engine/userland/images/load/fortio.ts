@@ -7,7 +7,7 @@ import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { GoFlags } from '../servers/go'
 import { Histogram, Latencies } from './latencies'
-import { fail, type Load, limitWorkers, type LoadResult, sendLoad } from './sender'
+import { fail, type Load, type LoadResult, limitWorkers, sendLoad } from './sender'
 
 const switches = `a allow-initial-errors calc-qps compression curl grpc h2 http1.0 https-insecure jitter k keepalive log-errors logger-force-color logger-no-color nocatchup ping quiet stdclient uniform`
 const silentFlags = /^([acnktH]|qps|timeout|keepalive|allow-initial-.*|quiet|log.*|uniform|jitter)$/

@@ -9,7 +9,7 @@ import { readAll } from '../../shell/streams'
 import { lastValueOf } from '../servers/config-files'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
-import { type HostAndPort, findEndpoint } from '../servers/unix-socket'
+import { findEndpoint, type HostAndPort } from '../servers/unix-socket'
 import type { SqlErrorReason } from '../sql/error'
 import { type SqlRequest, type SqlResponse, timeoutOf } from '../sql/server'
 import { mysqlTable } from '../sql/table-text'
@@ -123,7 +123,9 @@ class MysqlClient {
   readonly #process: Process
   readonly #options: ClientOptions
   /** Undefined before the login, and after a failure. */
-  #server: { readonly connection: TcpConnection; readonly target: FileResult<HostAndPort> } | undefined
+  #server:
+    | { readonly connection: TcpConnection; readonly target: FileResult<HostAndPort> }
+    | undefined
 
   constructor(process: Process, options: ClientOptions) {
     this.#process = process

@@ -26,7 +26,10 @@ import { formatError } from './error-text'
 import { defaultSocketDirectoryOf, socketOf } from './socket'
 
 type Query = Pick<SqlRequest, 'sql' | 'isOneQuery'>
-type Listing = { readonly columns: readonly string[]; readonly rows: readonly (readonly SqlValue[])[] }
+type Listing = {
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly SqlValue[])[]
+}
 
 /** Matches the real psql's meta-commands, apart from some that are simulated. */
 const otherMetaCommands =

@@ -10,9 +10,9 @@ import type { Process } from '../../shell/process'
 import { lastValueOf, readConfigFiles, settingsIn } from '../servers/config-files'
 import {
   flagsOf,
-  type ServerOption,
   postgresFileSupport,
   postgresSupport,
+  type ServerOption,
   unsimulatedNames,
 } from '../servers/option-support'
 import { Server, simulateStartup, simulateWork } from '../servers/server'

@@ -1,7 +1,7 @@
 import { Channel, Future, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { type Bytes, bytesOf } from '../../../std/bytes'
-import type { PortService, IpProtocol } from '../../net/network'
+import type { IpProtocol, PortService } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
 import { timeUntilStart, withCalls } from '../stand-ins/calls'

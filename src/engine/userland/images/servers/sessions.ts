@@ -28,7 +28,13 @@ export class Sessions extends Map<TcpConnection | undefined, ClientSession> {
   /** Returns a connection's session. Undefined if it has none yet, and `limit` are open. */
   admit(connection: TcpConnection | undefined, limit: number, login: ClientSession['login']) {
     if (this.has(connection) || this.size >= limit) return this.get(connection)
-    const session: ClientSession = { id: ++this.#lastId, connection, login, query: '', sleepSeconds: 0 }
+    const session: ClientSession = {
+      id: ++this.#lastId,
+      connection,
+      login,
+      query: '',
+      sleepSeconds: 0,
+    }
     const end = () => this.delete(connection)
     if (connection) this.set(connection, session)
     connection?.closed.onDone(() => (session.reply ? session.reply.onDone(end) : end()))

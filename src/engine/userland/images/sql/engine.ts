@@ -1,11 +1,17 @@
 // A small in-memory SQL engine that the simulated PostgreSQL, MySQL and MariaDB servers share.
 import { likeMatcher } from '../../../std/regex/glob'
-import { type SqlAccounts, changeAccount } from './accounts'
+import { changeAccount, type SqlAccounts } from './accounts'
 import { refuseSql, throwSqlError } from './error'
 import { SqlParser } from './parser'
 import { select } from './select'
-import { type SqlColumn, type SqlDatabases, newDatabase, type SqlResult, type SqlTable } from './tables'
-import { ExpressionParser, type SqlRow, type SqlContext, type SqlValue } from './values'
+import {
+  newDatabase,
+  type SqlColumn,
+  type SqlDatabases,
+  type SqlResult,
+  type SqlTable,
+} from './tables'
+import { ExpressionParser, type SqlContext, type SqlRow, type SqlValue } from './values'
 
 /** A client's SQL session: the server's databases, and which of them is selected. */
 export interface SqlSession extends SqlContext {

@@ -3,10 +3,10 @@ import type { SqlParser } from './parser'
 import type { SqlResult, SqlTable } from './tables'
 import {
   compare,
-  type SqlExpression,
   ExpressionParser,
-  type SqlRow,
   type SqlContext,
+  type SqlExpression,
+  type SqlRow,
   type SqlValue,
 } from './values'
 

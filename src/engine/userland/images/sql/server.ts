@@ -10,7 +10,7 @@ import { plainTime } from '../servers/times'
 import { hashPassword } from './accounts'
 import { execute, parseDefault, type SqlSession } from './engine'
 import { SqlError, type SqlErrorReason, throwSqlError } from './error'
-import { type Contents, dump, newDatabase, type SqlResult, restore } from './tables'
+import { type Contents, dump, newDatabase, restore, type SqlResult } from './tables'
 import { splitStatements } from './tokens'
 import { type TransactionHost, Transactions } from './transactions'
 

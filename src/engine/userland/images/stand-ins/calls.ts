@@ -231,7 +231,11 @@ class StandInCalls {
     })
   }
 
-  #send(call: ServiceCall, { chain, connection, isConnectOnly = false }: Sending, onEnd: OnCallEnd): void {
+  #send(
+    call: ServiceCall,
+    { chain, connection, isConnectOnly = false }: Sending,
+    onEnd: OnCallEnd,
+  ): void {
     const { host, port = 80, isOptional, source } = call
     const { timeout = responseTimeout } = this.#behavior
     const request: HttpRequest = {

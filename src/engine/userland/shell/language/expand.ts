@@ -5,7 +5,7 @@ import { losslessTextOf } from '../../../std/bytes'
 import { interpretEscapes } from '../programs/shell/escapes'
 import { expandBraces } from './braces'
 import { substituteCommand } from './command-substitution'
-import { type ShellField, FieldBuilder } from './fields'
+import { FieldBuilder, type ShellField } from './fields'
 import { expandPathnames } from './glob'
 import { expandParameter } from './parameter'
 import { openProcessSubstitution } from './process-substitution'
@@ -195,7 +195,12 @@ interface LiteralOptions {
 }
 
 /** Adds unquoted literal text, with tilde expansion and backslash escapes. */
-function addLiteralText(shell: Shell, text: string, fields: FieldBuilder, options: LiteralOptions): void {
+function addLiteralText(
+  shell: Shell,
+  text: string,
+  fields: FieldBuilder,
+  options: LiteralOptions,
+): void {
   const add = (part: string) =>
     options.setting.isSplit ? fields.addExpanded(part) : fields.addLiteral(part)
   let rest = text

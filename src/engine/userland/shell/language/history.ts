@@ -24,7 +24,10 @@ export function addToHistory(history: ShellHistory, typed: string): ShellHistory
 }
 
 /** Returns the command for an event such as `!`, `12`, `-2` or `kubectl`. Undefined if there is none. */
-export function findEvent({ commands, firstNumber }: ShellHistory, event: string): string | undefined {
+export function findEvent(
+  { commands, firstNumber }: ShellHistory,
+  event: string,
+): string | undefined {
   const number = event === '!' ? -1 : Number(event)
   if (!/^[!\d-]/.test(event)) return commands.findLast((command) => command.startsWith(event))
   return commands[number < 0 ? commands.length + number : number - firstNumber]

@@ -3,12 +3,12 @@ import type { Container, PersistentVolume, Pod, Secret } from '#engine/api/gener
 import { serviceSelects } from '#engine/api/networking/service-selector'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import {
+  type DatabaseServer,
   defaultDirectory,
   isBitnami,
   isWithin,
   locateData,
   mountsOf,
-  type DatabaseServer,
   settingOf,
   settingsText,
 } from '#engine/lab/calls/data-directory'
@@ -22,7 +22,7 @@ import type { DataLoss, DataStore } from '../../databases'
 import { nameOf } from '../../report'
 import { type AppObjects, workloadIdOf } from '../app-objects'
 import { explainLoss } from './loss-text'
-import { clientScripts, fileScripts, type DataScripts } from './scripts'
+import { clientScripts, type DataScripts, fileScripts } from './scripts'
 
 export interface DataPlan {
   readonly store: DataStore
@@ -138,7 +138,11 @@ function isNamedAfterPod({ spec }: Pod, server: DatabaseServer): boolean {
   return !/NODENAME=.*@\w|MNESIA_DIR=/.test(settingsText(server))
 }
 
-function planRecord(pod: Pod, server: DatabaseServer, { objects, value, isCopy }: Context): DataPlan {
+function planRecord(
+  pod: Pod,
+  server: DatabaseServer,
+  { objects, value, isCopy }: Context,
+): DataPlan {
   const { product, container } = server
   const workload = workloadIdOf(pod)
   const directory = locateData(pod.spec, server)

@@ -79,7 +79,11 @@ export async function readRecords(
 }
 
 /** Returns the output of a script in a store's container. Undefined if it fails. */
-async function exec(host: TrialHost, { pod, store }: { pod: Pod; store: DataStore }, script: string) {
+async function exec(
+  host: TrialHost,
+  { pod, store }: { pod: Pod; store: DataStore },
+  script: string,
+) {
   const { namespace, name } = pod.metadata
   const command = formatCommandLine(['sh', '-c', script])
   const line = `kubectl exec -n ${namespace} ${name} -c ${store.container} -- ${command}`

@@ -1,5 +1,5 @@
 // Faults and maintenance of one worker.
-import { type WorkerScript, type WorkerScripts, shellQuote } from '../script'
+import { shellQuote, type WorkerScript, type WorkerScripts } from '../script'
 import {
   allReady,
   apply,

@@ -11,10 +11,10 @@ import { createStore } from 'zustand/vanilla'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { ClassRules } from '#teaching/lessons/exam/class-rules'
 import {
-  type RecordEntry,
   isSuperseded,
   mergeStudent,
   type Received,
+  type RecordEntry,
   type RecordFile,
   type ResultEntry,
   resultEntryOf,
@@ -209,7 +209,9 @@ export class ClassRecord {
     const { entries: known } = this.store.getState()
     const unknown = [...stored].filter((key) => key < TEXT_PREFIX && !known?.has(key))
     if (!known || unknown.length > 0) {
-      const read = (await getMany<RecordEntry>(unknown, this.#database)).flatMap((entry) => entry ?? [])
+      const read = (await getMany<RecordEntry>(unknown, this.#database)).flatMap(
+        (entry) => entry ?? [],
+      )
       const migrated = read.flatMap((entry) =>
         entry.kind === 'lesson' ? migratedRules(entry) : [],
       )

@@ -1,6 +1,12 @@
 // Folds a map into a compact one: Services and attachments become marks on their workloads' cards.
 import { groupBy } from '#engine/std/group-by'
-import { type AppLink, type DrawnMap, isDefined, type FoldedObject, type ObjectCard } from '../app-map'
+import {
+  type AppLink,
+  type DrawnMap,
+  type FoldedObject,
+  isDefined,
+  type ObjectCard,
+} from '../app-map'
 import { endsOf, neighborsIn, type Pair } from '../layout/order'
 import { hasPods } from '../layout/place-cards'
 import { widthFor } from './card-layout'

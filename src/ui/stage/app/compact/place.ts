@@ -8,11 +8,11 @@ import {
   FRAME_GAP,
   FRAME_INSETS,
   FRAME_MARGIN,
-  placeOuterCards,
   type MapSection,
+  placeOuterCards,
   smallFrames,
 } from '../layout/frames'
-import type { AppLayout, AppMap, MapColumn, MapCard, Size } from '../layout/map'
+import type { AppLayout, AppMap, MapCard, MapColumn, Size } from '../layout/map'
 import { endsOf, neighborsIn, type Pair } from '../layout/order'
 import {
   grid,

@@ -4,7 +4,7 @@ import { groupBy } from '#engine/std/group-by'
 import { centre, type Rect } from '../../../base/rect'
 import { HEADING_HEIGHT } from '../../namespaces/heading-items'
 import { stack, sum } from './columns'
-import type { AppMap, MapColumn, MapCard } from './map'
+import type { AppMap, MapCard, MapColumn } from './map'
 import type { Neighbors } from './order'
 
 /** The space inside a frame, above and below its cards. */

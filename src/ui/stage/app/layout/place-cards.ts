@@ -11,8 +11,8 @@ import {
   divideCards,
   FRAME_INSETS,
   FRAME_MARGIN,
-  placeOuterCards,
   type MapSection,
+  placeOuterCards,
   smallFrames,
 } from './frames'
 import type { AppMap, MapCard, MapLink, Placement, Size } from './map'

@@ -5,8 +5,8 @@ import {
   carriesRequests,
   type MapLink,
   type MapWire,
-  type Polyline,
   type Placement,
+  type Polyline,
   segmentsOf,
 } from './map'
 

@@ -6,8 +6,8 @@ import {
   type AppLayout,
   carriesRequests,
   type MapLink,
-  type Polyline,
   type Placement,
+  type Polyline,
   segmentsOf,
 } from './map'
 import { THREE_LINES } from './place-cards'

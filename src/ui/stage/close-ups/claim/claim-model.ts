@@ -109,7 +109,11 @@ function chainOf(claimName: string, input: ClaimInput, volumeName?: string): Cla
 }
 
 /** Returns a chain for each replica, and for each claim that a scale-down has left behind. */
-function templateChains(set: StatefulSet, template: string, input: ClaimInput): readonly ClaimChain[] {
+function templateChains(
+  set: StatefulSet,
+  template: string,
+  input: ClaimInput,
+): readonly ClaimChain[] {
   const { replicas = 1, ordinals } = set.spec ?? {}
   const length = Math.min(Math.max(1, replicas), ORDINALS_MAX)
   const wanted = Array.from({ length }, (_, at) => (ordinals?.start ?? 0) + at)
@@ -173,7 +177,13 @@ function reclaimEffect({ metadata, spec }: PersistentVolume, policy: string): st
     : 'deletes the volume, if its plugin can'
 }
 
-function deletionsOfChain({ pods, claim, set, volume, isEphemeral }: ClaimChain): readonly ClaimDeletion[] {
+function deletionsOfChain({
+  pods,
+  claim,
+  set,
+  volume,
+  isEphemeral,
+}: ClaimChain): readonly ClaimDeletion[] {
   const deletions: ClaimDeletion[] = []
   if (pods.length > 0 && claim)
     deletions.push({ subject: 'the pod', effect: `${isEphemeral ? 'deletes' : 'keeps'} the claim` })

@@ -8,7 +8,7 @@ import {
   type Lookup,
   valueAt,
 } from '#engine/explain/references/config-holdings'
-import type { ValueOrigin, ConfigOrigin, Use } from '#engine/explain/references/config-uses'
+import type { ConfigOrigin, Use, ValueOrigin } from '#engine/explain/references/config-uses'
 import { isConfigVolume } from '#engine/explain/references/configuration'
 import type { ConfigurationInspection } from '#engine/lab/inspections/configuration'
 import type { ConfigurationPart, PicturePart } from '#engine/lab/lessons/mark'

@@ -55,7 +55,11 @@ function untiedCell({ object, part }: SelectorColumn, pod: Pod): MatchCell {
 }
 
 /** `tie` is `unknown` if the page can't read the objects that would record it. */
-export function cellOf(column: SelectorColumn, labeled: Labeled, tie: Tie | 'unknown' | undefined): MatchCell {
+export function cellOf(
+  column: SelectorColumn,
+  labeled: Labeled,
+  tie: Tie | 'unknown' | undefined,
+): MatchCell {
   const { labels, pod } = labeled
   if (selects(column, labeled)) {
     if (!pod || tie === 'unknown') return { isMatch: true, text: 'matches' }
@@ -70,6 +74,9 @@ export function cellOf(column: SelectorColumn, labeled: Labeled, tie: Tie | 'unk
 }
 
 /** The cell while explanations are hidden. It has only what the API records. */
-export function hiddenCell({ object }: SelectorColumn, tie: Tie | 'unknown' | undefined): MatchCell {
+export function hiddenCell(
+  { object }: SelectorColumn,
+  tie: Tie | 'unknown' | undefined,
+): MatchCell {
   return { text: object && tie && tie !== 'unknown' ? tieText(object, tie) : '' }
 }

@@ -5,8 +5,8 @@ import { controllerOf, type KubeObject } from '#engine/api/object'
 import { templateOf } from '#engine/explain/references/pod-template'
 import type { LabelsPart, PicturePart } from '#engine/lab/lessons/mark'
 import { groupBy } from '#engine/std/group-by'
-import { type MatchCell, cellOf, hiddenCell, type Labeled, selects, type Tie } from './cells'
-import { type SelectorColumn, columnsOf } from './columns'
+import { cellOf, hiddenCell, type Labeled, type MatchCell, selects, type Tie } from './cells'
+import { columnsOf, type SelectorColumn } from './columns'
 
 const COLUMNS_MAX = 6
 

@@ -48,7 +48,13 @@ export function LabelsTable({ input, columns, rows }: Props) {
   )
 }
 
-function ColumnHead({ column, isLit }: { readonly column: SelectorColumn; readonly isLit: boolean }) {
+function ColumnHead({
+  column,
+  isLit,
+}: {
+  readonly column: SelectorColumn
+  readonly isLit: boolean
+}) {
   const { object, part, requirements } = column
   const terms = requirements?.map((one) => formatRequirements([one]))
   const { kind = 'Your selector' } = object ?? {}

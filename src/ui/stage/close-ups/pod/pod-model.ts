@@ -90,7 +90,10 @@ export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFa
 }
 
 /** Returns a probe's latest results, oldest first. Each has its number among all results. */
-export function latestResults({ history }: ProbeInspection, countMax: number): readonly FigureResult[] {
+export function latestResults(
+  { history }: ProbeInspection,
+  countMax: number,
+): readonly FigureResult[] {
   const { count = 0, successBits = 0 } = history ?? {}
   const ages = [...Array(Math.min(count, countMax)).keys()].reverse()
   return ages.map((age) => ({ number: count - age, isSuccess: ((successBits >> age) & 1) === 1 }))

@@ -68,7 +68,10 @@ export interface Declared {
 }
 
 /** Undefined unless the object is a workload. If the marked port is gone, it takes the others. */
-export function declaredPorts(workload: KubeObject, mark: PicturePart | undefined): Declared | undefined {
+export function declaredPorts(
+  workload: KubeObject,
+  mark: PicturePart | undefined,
+): Declared | undefined {
   const spec = templateOf(workload)?.spec
   if (!spec) return undefined
   const all = [...spec.containers, ...(spec.initContainers ?? [])]

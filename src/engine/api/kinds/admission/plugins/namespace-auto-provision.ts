@@ -1,6 +1,6 @@
 import { NAMESPACES } from '../../../resources'
 import type { AdmissionContext, Waiting } from '../context'
-import { type AdmissionPlugin, allowed, type AdmissionVerdict } from '../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, allowed } from '../plugin'
 
 /**
  * Creates the namespace of a new object if it is missing

@@ -2,7 +2,7 @@ import type { Namespace } from '../../../generated/core-v1'
 import { notFoundStatus } from '../../../machinery/status'
 import { NAMESPACES } from '../../../resources'
 import { type AdmissionAttributes, isResource } from '../attributes'
-import { groupResource, type AdmissionRejection, reject } from '../context'
+import { type AdmissionRejection, groupResource, reject } from '../context'
 import { type AdmissionPlugin, allowed, forbid } from '../plugin'
 
 const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])

@@ -20,12 +20,12 @@ import { podReferences } from '../../../workloads/pod-references'
 import type { AdmissionAttributes } from '../attributes'
 import {
   type AdmissionContext,
-  groupResource,
   type AdmissionRejection,
+  groupResource,
   reject,
   type Waiting,
 } from '../context'
-import { type AdmissionPlugin, allowed, forbid, type AdmissionVerdict } from '../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, allowed, forbid } from '../plugin'
 
 /** The reason for a 403, another error, or undefined if the request is allowed. */
 type Refusal = string | AdmissionRejection | undefined
@@ -72,7 +72,10 @@ function verdictOf(attributes: AdmissionAttributes, refusal: Refusal): Admission
   return typeof refusal === 'string' ? forbid(attributes, refusal) : (refusal ?? allowed)
 }
 
-function* awaitVerdict(attributes: AdmissionAttributes, check: Waiting<Refusal>): Waiting<AdmissionVerdict> {
+function* awaitVerdict(
+  attributes: AdmissionAttributes,
+  check: Waiting<Refusal>,
+): Waiting<AdmissionVerdict> {
   return verdictOf(attributes, yield* check)
 }
 

@@ -4,7 +4,7 @@ import { unknownErrorStatus } from '../../../machinery/status'
 import { NAMESPACES, PODS } from '../../../resources'
 import { type AdmissionAttributes, isCreateOf } from '../attributes'
 import { type AdmissionContext, type AdmissionRejection, reject } from '../context'
-import { type AdmissionPlugin, allowed, forbid, mutated, type AdmissionVerdict } from '../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, allowed, forbid, mutated } from '../plugin'
 
 const annotation = 'scheduler.alpha.kubernetes.io/node-selector'
 
@@ -50,7 +50,9 @@ const ownLabels = ({ object }: AdmissionAttributes) =>
   Object.entries((object as Pod).spec.nodeSelector ?? {})
 
 /** Undefined if the selector is empty. */
-function parseSelector(text: string | undefined): Map<string, string> | AdmissionRejection | undefined {
+function parseSelector(
+  text: string | undefined,
+): Map<string, string> | AdmissionRejection | undefined {
   if (!text) return undefined
   const pairs = text.split(',').map((pair) => pair.split('=').map((part) => part.trim()))
   const invalid = pairs.find((pair) => pair.length !== 2)

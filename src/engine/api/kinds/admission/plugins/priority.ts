@@ -4,7 +4,7 @@ import { PODS, PRIORITYCLASSES } from '../../../resources'
 import { put } from '../../copy-on-write'
 import { type AdmissionAttributes, isCreateOf, isResource, isUpdateOf } from '../attributes'
 import type { AdmissionContext } from '../context'
-import { type AdmissionPlugin, allowed, forbid, mutated, type AdmissionVerdict } from '../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, allowed, forbid, mutated } from '../plugin'
 
 /**
  * Sets a pod's priority and preemption policy from its PriorityClass

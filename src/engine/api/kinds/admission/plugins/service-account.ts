@@ -12,7 +12,7 @@ import { randomSuffix } from '../../generate-name'
 import { MIRROR_POD_ANNOTATION } from '../../pod/annotations'
 import { type AdmissionAttributes, isCreateOf } from '../attributes'
 import type { AdmissionContext, Waiting } from '../context'
-import { type AdmissionPlugin, forbid, mutated, type AdmissionVerdict } from '../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, forbid, mutated } from '../plugin'
 
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
 const VOLUME_PREFIX = 'kube-api-access-'

@@ -64,10 +64,10 @@ export class WebhookConverter {
     const missing = stored.filter((object) => !cache.objects.has(object))
     const converted = yield* this.fromStored(backend, missing)
     if (!converted.ok) return converted
-    // The mirror must not fill the cache, because that would save the run a call to the webhook.
-    const added = backend.isMirror ? new WeakMap<KubeObject, KubeObject>() : cache.objects
+    // The read-only loop must not fill the cache, because that would save the run a call to the webhook.
+    const added = backend.isReadOnlyEnv ? new WeakMap<KubeObject, KubeObject>() : cache.objects
     for (const [i, object] of missing.entries()) added.set(object, converted.value[i] as KubeObject)
-    if (missing.length > 0 && !backend.isMirror) {
+    if (missing.length > 0 && !backend.isReadOnlyEnv) {
       const { grown } = cache
       cache.grown = new Future<unknown>()
       grown.resolve(undefined)
@@ -80,7 +80,7 @@ export class WebhookConverter {
 
   /**
    * Waits until `fromCached` needs no webhook for these objects, because the run has converted
-   * them. Returns false on timeout. A watch in the mirror can't call the webhook itself.
+   * them. Returns false on timeout. A watch in the read-only loop can't call the webhook itself.
    */
   *waitUntilCached(backend: StorageBackend, stored: readonly KubeObject[]): Task<boolean> {
     const { clock } = backend.env

@@ -64,7 +64,7 @@ function* convertBatch(
   const stored = changes.flatMap(({ event, before }) =>
     [before ?? [], objectAfter(event) ?? []].flat(),
   )
-  if (backend.isMirror && !(yield* converter.waitUntilCached(backend, stored))) {
+  if (backend.isReadOnlyEnv && !(yield* converter.waitUntilCached(backend, stored))) {
     return { ok: false, status: expiredStatus('storage is (re)initializing') }
   }
   const converted = yield* converter.fromCached(backend, stored)

@@ -8,10 +8,10 @@ import { type Functions, func } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
 import {
   type Dict,
+  type GoValue,
   goType,
   Int,
   integerOf,
-  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { toInt64 } from './numbers'

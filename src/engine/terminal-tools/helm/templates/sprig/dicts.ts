@@ -6,13 +6,13 @@ import { fail } from '../../../../std/go-template/syntax'
 import {
   type Dict,
   dictOf,
+  type GoValue,
   goType,
   isDict,
   isNil,
   isTrue,
   keysOf,
   sortedKeys,
-  type GoValue,
 } from '../../../../std/go-template/values'
 import { setOwn } from '../../../../std/json'
 import { fieldOf } from '../../../../std/plain-object'

@@ -2,7 +2,7 @@
 
 import { type Functions, func, type TemplateFunction } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
-import { isNil, isTrue, itemsOf, kindOf, type GoValue } from '../../../../std/go-template/values'
+import { type GoValue, isNil, isTrue, itemsOf, kindOf } from '../../../../std/go-template/values'
 import { nilSlice } from '../values'
 import { withMustVariants } from './must'
 import { toInt64 } from './numbers'

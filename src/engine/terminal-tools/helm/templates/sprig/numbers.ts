@@ -5,9 +5,9 @@ import { type Functions, func, type TemplateFunction } from '../../../../std/go-
 import { fail } from '../../../../std/go-template/syntax'
 import {
   formatTemplateValue,
+  type GoValue,
   Int,
   integerOf,
-  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { goFloat } from '../../../../std/go-text'

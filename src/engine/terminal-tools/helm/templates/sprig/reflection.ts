@@ -3,13 +3,13 @@ import { nested, spend } from '../../../../std/go-template/limits'
 import { type Functions, func } from '../../../../std/go-template/signature'
 import {
   type Dict,
+  type GoValue,
   goType,
   Int,
   integerOf,
   isTrue,
   keysOf,
   kindOf,
-  type GoValue,
 } from '../../../../std/go-template/values'
 
 export const reflectionFunctions: Functions = {

@@ -8,11 +8,11 @@ import {
   type Dict,
   dictOf,
   formatTemplateValue,
+  type GoValue,
   isNil,
   itemsOf,
   sliceString,
   stringBytes,
-  type GoValue,
   withType,
 } from '../../../../std/go-template/values'
 import { stringList } from '../values'

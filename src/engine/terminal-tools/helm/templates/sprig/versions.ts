@@ -3,7 +3,7 @@
 import { spend } from '../../../../std/go-template/limits'
 import { type Functions, func } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
-import { Int, type GoValue, withType } from '../../../../std/go-template/values'
+import { type GoValue, Int, withType } from '../../../../std/go-template/values'
 import { goQuote } from '../../../../std/go-text'
 import { compareVersions } from '../../../../std/semver'
 import { formatVersion, parseConstraint, parseVersion, type TemplateVersion } from '../semver'

@@ -13,7 +13,7 @@ import { manifestTargets, type Target } from '../../select'
 import { requiredFiles } from '../../writing/files'
 import { withChangeCause } from '../../writing/record'
 import { createObjectWriter, type ObjectWriter } from '../../writing/writing'
-import { type ClientApplyResult, applyClientSide } from './client-side'
+import { applyClientSide, type ClientApplyResult } from './client-side'
 import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied'
 import { prune } from './prune'
 import { applyServerSide } from './server-side'
@@ -59,7 +59,11 @@ export const apply: Command = {
 }
 
 /** Applies one object from a manifest, client-side or server-side depending on `--server-side`. */
-export function* applyOne(call: Call, writer: ObjectWriter, target: Target): Task<ClientApplyResult> {
+export function* applyOne(
+  call: Call,
+  writer: ObjectWriter,
+  target: Target,
+): Task<ClientApplyResult> {
   const manifest = withChangeCause(call, target.written!)
   const { generateName } = manifest.metadata ?? {}
   if (!target.name && generateName) {

@@ -2,7 +2,7 @@
 
 import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
-import { type ResourceVersionInfo, findKind } from '../../../../client/discovery'
+import { findKind, type ResourceVersionInfo } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
@@ -72,7 +72,10 @@ export function* prune(
   }
 }
 
-function* resolveAllowlist(call: Call, names: readonly string[]): Task<readonly ResourceVersionInfo[]> {
+function* resolveAllowlist(
+  call: Call,
+  names: readonly string[],
+): Task<readonly ResourceVersionInfo[]> {
   const all = yield* call.client.resources()
   return names.map((name) => {
     const [group = '', version = '', kind = '', ...more] = name.split('/')

@@ -7,7 +7,7 @@ import { CliFailure } from '../../../cobra/failure'
 import type { Call, Command } from '../../call'
 import type { KubectlList } from '../../client'
 import { interfaceOf } from '../../interface/interface'
-import { type ObjectFormatter, formatOf } from '../../printers/output-format'
+import { formatOf, type ObjectFormatter } from '../../printers/output-format'
 import { typedOrder } from '../../printers/typed-order'
 
 const systemNamespace = 'kube-system'

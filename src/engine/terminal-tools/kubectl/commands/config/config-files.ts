@@ -68,7 +68,11 @@ interface ConfigFile {
   isChanged: boolean
 }
 
-function entriesIn(file: Kubeconfig, section: KubeconfigSection, directory: string): Map<string, ConfigFields> {
+function entriesIn(
+  file: Kubeconfig,
+  section: KubeconfigSection,
+  directory: string,
+): Map<string, ConfigFields> {
   const entries = (file[section] ?? []) as unknown as readonly ({
     readonly name: string
   } & ConfigFields)[]

@@ -7,7 +7,7 @@ import { throwAll } from '../../failure'
 import { helpOf } from '../../help'
 import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
-import { ConfigFiles, type ConfigFields } from './config-files'
+import { type ConfigFields, ConfigFiles } from './config-files'
 
 /**
  * Returns false if a `config` subcommand has exactly `count` arguments. Otherwise prints its help

@@ -80,7 +80,8 @@ export const unsetProperty: Command = {
     const files = new ConfigFiles(call)
     if (path === 'current-context') files.current = ''
     else if (Object.hasOwn(goTypeNames, path)) {
-      for (const name of files.entries(path as KubeconfigSection).keys()) files.delete(path as KubeconfigSection, name)
+      for (const name of files.entries(path as KubeconfigSection).keys())
+        files.delete(path as KubeconfigSection, name)
     } else {
       const { section, name, field } = parseProperty(files, path)
       const existing = files.entries(section).get(name)

@@ -5,7 +5,7 @@ import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { printObjects } from '../../printers/print-objects'
 import { fileFlags, readBase64 } from './clusters-and-users'
-import { ConfigFiles, configOf, type ConfigFields } from './config-files'
+import { type ConfigFields, ConfigFiles, configOf } from './config-files'
 
 const omitted = 'DATA+OMITTED'
 

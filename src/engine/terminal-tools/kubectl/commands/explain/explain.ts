@@ -1,11 +1,11 @@
 // `kubectl explain`. Mirrors `ExplainOptions.Run` in k8s.io/kubectl.
 
 import {
-  type ResourceVersionInfo,
   findKind,
   findResource,
   fullName,
   groupVersionOf,
+  type ResourceVersionInfo,
 } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
@@ -14,7 +14,7 @@ import { UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { formatOpenApiV2Text } from './openapi-v2-text'
 import { formatPlainText } from './plain-text'
-import { fetchSchemas, type ExplainSchema, type Schemas } from './schema'
+import { type ExplainSchema, fetchSchemas, type Schemas } from './schema'
 
 const outputFormats = ['plaintext', 'plaintext-openapiv2']
 

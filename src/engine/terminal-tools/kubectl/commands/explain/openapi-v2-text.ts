@@ -1,7 +1,7 @@
 // The OpenAPI v2 renderer of `kubectl explain`. Mirrors `PrintModelDescription` in
 // k8s.io/kubectl/pkg/explain.
 
-import { type ResourceVersionInfo, groupVersionOf } from '../../../../client/discovery'
+import { groupVersionOf, type ResourceVersionInfo } from '../../../../client/discovery'
 import { compareText } from '../../../../std/go-text'
 import type { ExplainSchema, Schemas } from './schema'
 import { reflowText } from './wrap'

@@ -1,7 +1,7 @@
 // Fetches and navigates the OpenAPI v3 schemas for `kubectl explain`, as
 // k8s.io/kubectl/pkg/explain/v2 does.
 
-import { type ResourceVersionInfo, groupVersionOf } from '../../../../client/discovery'
+import { groupVersionOf, type ResourceVersionInfo } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'

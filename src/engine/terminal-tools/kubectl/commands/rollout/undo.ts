@@ -94,7 +94,11 @@ function* rollBack(
 }
 
 /** Finds the revision to roll back to. A `toRevision` of 0 selects the one before the latest. */
-function revisionFor(object: KubeObject, all: readonly RolloutRevision[], toRevision: number): RolloutRevision {
+function revisionFor(
+  object: KubeObject,
+  all: readonly RolloutRevision[],
+  toRevision: number,
+): RolloutRevision {
   const found = toRevision === 0 ? all.at(-2) : all.find(({ number }) => number === toRevision)
   if (found) return found
   if (toRevision !== 0)

@@ -7,9 +7,9 @@ import { CliFailure } from '../../../cobra/failure'
 import { type KubeadmCall, listFlag } from '../call'
 import {
   type ClusterConfiguration,
+  type ConfigSection,
   listIn,
   parseClusterConfiguration,
-  type ConfigSection,
   settingsOf,
 } from '../cluster-configuration'
 import {

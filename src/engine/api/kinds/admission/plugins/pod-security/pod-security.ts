@@ -5,7 +5,7 @@ import { NAMESPACES, PODS } from '../../../../resources'
 import { containersOf } from '../../../../workloads/pod-containers'
 import { type AdmissionAttributes, isResource } from '../../attributes'
 import type { AdmissionContext } from '../../context'
-import { type AdmissionPlugin, allowed, forbid, type AdmissionVerdict } from '../../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, allowed, forbid } from '../../plugin'
 import {
   formatLevel,
   formatViolations,

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../../../object'
 import { applyJsonPatch } from '../../../../patch/json-patch'
 import { type AdmissionContext, type AdmissionRejection, reject, type Waiting } from '../../context'
 import { decodePatched } from '../../patched-object'
-import { allowed, type AdmissionVerdict } from '../../plugin'
+import { type AdmissionVerdict, allowed } from '../../plugin'
 import {
   type AdmissionResponse,
   buildReview,
@@ -58,7 +58,10 @@ function* sendReview(
   invocation: WebhookInvocation,
   phase: Phase,
   context: AdmissionContext,
-): Waiting<{ readonly result: AdmissionVerdict | CallFailure; readonly warnings: readonly string[] }> {
+): Waiting<{
+  readonly result: AdmissionVerdict | CallFailure
+  readonly warnings: readonly string[]
+}> {
   const { name, clientConfig, timeoutSeconds = 10 } = invocation.webhook
   const fail = (failure: string) => ({ result: { failure }, warnings: [] })
   const review = buildReview(invocation, context.newUid())

@@ -5,8 +5,8 @@ import { forbiddenStatus } from '../../../../machinery/status'
 import type { AdmissionAttributes } from '../../attributes'
 import {
   type AdmissionContext,
-  groupResource,
   type AdmissionRejection,
+  groupResource,
   reject,
   type Waiting,
 } from '../../context'

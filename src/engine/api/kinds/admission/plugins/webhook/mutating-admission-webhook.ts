@@ -9,10 +9,10 @@ import {
   matchRules,
 } from '../../matching'
 import { isSameObject } from '../../patched-object'
-import { type AdmissionPlugin, notReusable, type AdmissionVerdict } from '../../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, notReusable } from '../../plugin'
 import type { Reinvocation } from '../../reinvocation'
 import { callWebhook } from './call'
-import { anyRuleMatches, type WebhookInvocation, invocationOf } from './invocation'
+import { anyRuleMatches, invocationOf, type WebhookInvocation } from './invocation'
 
 const name = 'MutatingAdmissionWebhook'
 

@@ -2,7 +2,7 @@ import { VALIDATINGWEBHOOKCONFIGURATIONS } from '../../../../resources'
 import type { AdmissionAttributes } from '../../attributes'
 import type { AdmissionContext, Waiting } from '../../context'
 import { isAdmissionConfiguration } from '../../matching'
-import { type AdmissionPlugin, allowed, type AdmissionVerdict } from '../../plugin'
+import { type AdmissionPlugin, type AdmissionVerdict, allowed } from '../../plugin'
 import { callWebhook } from './call'
 import { anyRuleMatches, invocationOf } from './invocation'
 
@@ -21,7 +21,10 @@ export const validatingAdmissionWebhook: AdmissionPlugin = {
       : undefined,
 }
 
-function* dispatch(attributes: AdmissionAttributes, context: AdmissionContext): Waiting<AdmissionVerdict> {
+function* dispatch(
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+): Waiting<AdmissionVerdict> {
   const calls: Waiting<AdmissionVerdict>[] = []
   for (const { webhooks = [] } of context.list(VALIDATINGWEBHOOKCONFIGURATIONS)) {
     for (const webhook of webhooks) {

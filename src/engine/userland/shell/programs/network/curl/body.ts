@@ -15,7 +15,10 @@ const boundary = '------------------------d74496d66958873e'
  * Builds the request body from curl's upload, data and form options. Returns an error message if a
  * file cannot be read, and undefined if the request has no body.
  */
-export function* readBody(process: Process, options: CurlOptions): Task<CurlBody | string | undefined> {
+export function* readBody(
+  process: Process,
+  options: CurlOptions,
+): Task<CurlBody | string | undefined> {
   const upload = options.value('upload-file')
   if (upload !== undefined) {
     const bytes = yield* readContent(process, upload)

@@ -5,9 +5,9 @@ import type { TcpConnection } from '../../../../net/connection'
 import type {
   HttpRequest,
   HttpResponse,
-  SocketNetwork,
   NetworkError,
   NetworkResult,
+  SocketNetwork,
 } from '../../../../net/network'
 import { placeholderAddress } from '../../../../net/placeholder-sites'
 import { hostHeader, type ParsedUrl } from '../../../../net/url'
@@ -27,7 +27,10 @@ const noLimit = seconds(86_400)
 export interface CurlSession {
   readonly process: Process
   readonly options: CurlOptions
-  readonly connections: Map<string, { readonly connection: TcpConnection; readonly address: string }>
+  readonly connections: Map<
+    string,
+    { readonly connection: TcpConnection; readonly address: string }
+  >
 }
 
 /**

@@ -1,11 +1,11 @@
 import { recordError } from '../../../../../std/gap'
 import {
-  type ViBlock,
   deleteBlock,
   fillBlock,
   putBlock,
   shiftBlock,
   startBlockInsert,
+  type ViBlock,
   yankBlock,
 } from './block'
 import { runExCommand } from './ex'
@@ -14,18 +14,18 @@ import { pastedText } from './keys'
 import { motionKeys, motionOf, textObjectKeys, textObjectOf } from './motions'
 import {
   autoIndent,
-  type ViCommand,
   cut,
   join,
   overwrite,
   put,
   rowsOf,
-  type ViSpan,
   shift,
   spanOf,
+  type ViCommand,
+  type ViSpan,
 } from './operators'
 import type { ViSession } from './session'
-import { indentOf, inOrder, type BufferPosition, ViError, viGap } from './text-buffer'
+import { type BufferPosition, indentOf, inOrder, ViError, viGap } from './text-buffer'
 
 const countMax = 10_000
 const ctrlV = '\x16'

@@ -1,6 +1,6 @@
 import { findNext } from './search'
 import type { ViSession } from './session'
-import { indentOf, type BufferPosition, type TextBuffer } from './text-buffer'
+import { type BufferPosition, indentOf, type TextBuffer } from './text-buffer'
 
 /** The position that a vi motion moves the cursor to. */
 export interface Motion extends BufferPosition {

@@ -3,7 +3,7 @@
 import { motionOf, textObjectKeys, textObjectOf, wordsIn } from './motions'
 import type { ViSession } from './session'
 import { expandTabs } from './settings'
-import { checkLength, indentOf, inOrder, type BufferPosition, type Rows } from './text-buffer'
+import { type BufferPosition, checkLength, indentOf, inOrder, type Rows } from './text-buffer'
 
 /** The text that an operator acts on. `to` is excluded, unless the span consists of whole lines. */
 export interface ViSpan {
@@ -24,7 +24,10 @@ export interface ViCommand {
 }
 
 /** Returns the span of an operator's motion or text object. Undefined if the motion fails. */
-export function spanOf(session: ViSession, { operator, key, count }: ViCommand): ViSpan | undefined {
+export function spanOf(
+  session: ViSession,
+  { operator, key, count }: ViCommand,
+): ViSpan | undefined {
   const { text } = session
   const { row, column, line, lines } = text
   const inRow = (start: number, end: number): ViSpan => ({

@@ -30,7 +30,11 @@ export const patternNotFound = ({ lastSearch }: ViSession): ViError =>
   new ViError(`E486: Pattern not found: ${lastSearch.pattern}`)
 
 /** Returns the next or previous match of the last search, wrapping around the ends of the text. */
-export function findNext(session: ViSession, from: BufferPosition, isForward: boolean): BufferPosition {
+export function findNext(
+  session: ViSession,
+  from: BufferPosition,
+  isForward: boolean,
+): BufferPosition {
   const expression = compilePattern(session, '')
   const { lines } = session.text
   for (let distance = 0; distance <= lines.length; distance++) {

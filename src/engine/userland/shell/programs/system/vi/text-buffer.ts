@@ -158,7 +158,10 @@ export class TextBuffer {
 export const indentOf = (line = ''): string => /^[ \t]*/.exec(line)?.[0] ?? ''
 
 /** Returns two positions in the order of the text. */
-export const inOrder = (a: BufferPosition, b: BufferPosition): readonly [BufferPosition, BufferPosition] =>
+export const inOrder = (
+  a: BufferPosition,
+  b: BufferPosition,
+): readonly [BufferPosition, BufferPosition] =>
   (a.row - b.row || a.column - b.column) > 0 ? [b, a] : [a, b]
 
 export function checkLength(length: number): void {

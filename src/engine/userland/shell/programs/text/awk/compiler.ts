@@ -1,14 +1,14 @@
 import { textOf } from '../../../../../std/bytes'
 import { Expression } from '../../../../../std/regex/expression'
-import type { AwkBytecode, CompiledRoutine, AwkInstruction, Jump, Slot } from './bytecode'
+import type { AwkBytecode, AwkInstruction, CompiledRoutine, Jump, Slot } from './bytecode'
 import {
-  type AwkProgram,
-  AwkSyntaxError,
   type AwkExpr,
-  type LValue,
-  type Routine,
+  type AwkProgram,
   type AwkRule,
   type AwkStatement,
+  AwkSyntaxError,
+  type LValue,
+  type Routine,
 } from './syntax'
 
 /** awk's special variables. They take the first global slots, in this order. */
@@ -178,7 +178,12 @@ export class AwkCompiler {
   }
 
   #rule({ pattern, action }: AwkRule): void {
-    const print: AwkStatement = { is: 'print', isFormatted: false, items: [], redirection: undefined }
+    const print: AwkStatement = {
+      is: 'print',
+      isFormatted: false,
+      items: [],
+      redirection: undefined,
+    }
     const jumps: Jump[] = []
     if (typeof pattern !== 'string' && pattern.length > 0) {
       const [first, last] = pattern as readonly [AwkExpr, AwkExpr?]

@@ -1,14 +1,14 @@
 import { AwkLexer, type AwkToken } from './lexer'
 import {
   type AwkBinaryOperator,
-  type AwkProgram,
-  AwkSyntaxError,
   type AwkExpr,
+  type AwkProgram,
+  type AwkRule,
+  type AwkStatement,
+  AwkSyntaxError,
   type LValue,
   type Redirection,
   type Routine,
-  type AwkRule,
-  type AwkStatement,
 } from './syntax'
 
 /**

@@ -34,7 +34,12 @@ export type AwkExpr =
       readonly right: AwkExpr
     }
   | { readonly is: 'join'; readonly left: AwkExpr; readonly right: AwkExpr }
-  | { readonly is: 'match'; readonly isNegated: boolean; readonly left: AwkExpr; readonly right: AwkExpr }
+  | {
+      readonly is: 'match'
+      readonly isNegated: boolean
+      readonly left: AwkExpr
+      readonly right: AwkExpr
+    }
   | {
       readonly is: 'logic'
       readonly operator: '&&' | '||'
@@ -70,7 +75,12 @@ export type AwkStatement =
       readonly items: readonly AwkExpr[]
       readonly redirection: Redirection | undefined
     }
-  | { readonly is: 'if'; readonly test: AwkExpr; readonly yes: AwkStatement; readonly no?: AwkStatement }
+  | {
+      readonly is: 'if'
+      readonly test: AwkExpr
+      readonly yes: AwkStatement
+      readonly no?: AwkStatement
+    }
   | { readonly is: 'while'; readonly test: AwkExpr; readonly body: AwkStatement }
   | { readonly is: 'do'; readonly test: AwkExpr; readonly body: AwkStatement }
   | {
@@ -80,7 +90,12 @@ export type AwkStatement =
       readonly after: AwkStatement | undefined
       readonly body: AwkStatement
     }
-  | { readonly is: 'each'; readonly name: string; readonly array: string; readonly body: AwkStatement }
+  | {
+      readonly is: 'each'
+      readonly name: string
+      readonly array: string
+      readonly body: AwkStatement
+    }
   | { readonly is: 'delete'; readonly array: string; readonly keys: readonly AwkExpr[] | undefined }
   | { readonly is: 'exit' | 'return'; readonly value: AwkExpr | undefined }
   | { readonly is: 'next' | 'nextfile' | 'break' | 'continue' }

@@ -5,8 +5,8 @@ import {
   isArray,
   isObject,
   JqError,
-  type Json,
   type JqObject,
+  type Json,
 } from './json'
 import { withOrigin } from './origins'
 import { isJsonEqual } from './paths'

@@ -4,7 +4,7 @@ import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'
 import { applyOperator, negate } from './arithmetic'
 import { applyFormat, toJqString } from './formats'
-import { buildObject, type JqEvaluator, interpolate, iterate, range } from './generators'
+import { buildObject, interpolate, iterate, type JqEvaluator, range } from './generators'
 import { formatJson, isArray, isObject, isTrue, JqError, type Json } from './json'
 import { library } from './library'
 import { natives } from './natives'
@@ -15,13 +15,13 @@ import {
   type EvalContext,
   findBinding,
   type Guard,
+  type JqScope,
   keysOf,
   rootPath,
-  type JqScope,
   type Sink,
   type TrackedValue,
 } from './scope'
-import type { Node, JqPattern } from './syntax'
+import type { JqPattern, Node } from './syntax'
 
 /** The interpreter charges CPU time and memory after this many steps. */
 const stepsMax = 1_024
@@ -283,7 +283,11 @@ export class JqInterpreter {
         )
         return
       case 'label': {
-        const labelScope: JqScope = { name: `*${node.name}`, mark: this.#pending.length, next: scope }
+        const labelScope: JqScope = {
+          name: `*${node.name}`,
+          mark: this.#pending.length,
+          next: scope,
+        }
         this.#evaluate(node.body, { at, scope: labelScope, guard }, emit)
         return
       }

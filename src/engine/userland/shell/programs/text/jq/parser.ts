@@ -1,13 +1,13 @@
 import { describeValue, type Json } from './json'
 import { JqLexer, type JqToken } from './lexer'
 import {
-  type JqDefinition,
   type FilterPosition,
   identity,
   JqCompileError,
-  type Node,
+  type JqDefinition,
   type JqOperator,
   type JqPattern,
+  type Node,
 } from './syntax'
 
 const comparisons = new Set(['==', '!=', '<', '<=', '>', '>='])

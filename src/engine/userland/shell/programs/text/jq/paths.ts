@@ -1,5 +1,5 @@
 // Reads, sets and deletes parts of a JSON value by key or path. Upstream has this in `jv_aux.c`.
-import { isArray, isObject, JqError, type Json, type JqObject, typeOf } from './json'
+import { isArray, isObject, JqError, type JqObject, type Json, typeOf } from './json'
 import { withOrigin } from './origins'
 
 const indexMax = 1 << 24

@@ -2,7 +2,7 @@
 import { isArray, JqError, type Json, typeOf } from './json'
 import { getKey } from './paths'
 import { findBinding, type JqScope } from './scope'
-import type { Node, JqPattern } from './syntax'
+import type { JqPattern, Node } from './syntax'
 
 /** Returns the variables that a destructuring pattern binds, each with its `$`. */
 export function patternVariables(pattern: JqPattern): string[] {

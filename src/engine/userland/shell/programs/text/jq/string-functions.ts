@@ -2,7 +2,7 @@
 
 import { bytesOf, textOf } from '../../../../../std/bytes'
 import { BadExpression, Expression, type Match } from '../../../../../std/regex/expression'
-import { describeValue, isArray, JqError, type Json, type JqObject, typeOf } from './json'
+import { describeValue, isArray, JqError, type JqObject, type Json, typeOf } from './json'
 
 /**
  * Returns the match objects of jq's `match`, or a boolean if `isTest` is true, like upstream's

@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../../../std/bytes'
 import { BadExpression, Expression } from '../../../../../std/regex/expression'
-import type { SedAddress, SedCommand, ReplacementPiece, Substitution } from './command'
+import type { ReplacementPiece, SedAddress, SedCommand, Substitution } from './command'
 
 /**
  * A syntax error in a sed script, in GNU's and busybox's wording. `offset` is its position in the

@@ -7,7 +7,13 @@ import type { Process } from '../../../process'
 import { parseProgramFlags } from '../flags'
 import { LineReader, openInput } from '../inputs'
 import { type MemoryTracker, withMemoryTracker } from '../memory'
-import { type LineComparator, comparatorFor, extractKey, parseSortKey, type SortKey } from './sort-keys'
+import {
+  comparatorFor,
+  extractKey,
+  type LineComparator,
+  parseSortKey,
+  type SortKey,
+} from './sort-keys'
 
 const rules = {
   short: 'nrugMcszbdfiho:k:t:T:S:V',
@@ -169,7 +175,11 @@ function describeInvalidKey(text: string): string {
 }
 
 /** Returns a comparator for `sort -R`: a random order in which identical lines stay together. */
-function randomComparator(process: Process, lines: readonly Bytes[], byKeys: LineComparator): LineComparator {
+function randomComparator(
+  process: Process,
+  lines: readonly Bytes[],
+  byKeys: LineComparator,
+): LineComparator {
   const ranks = new Map<Bytes, number>()
   for (const line of lines) {
     if (!ranks.has(line)) ranks.set(line, process.computer.random(1 << 30))

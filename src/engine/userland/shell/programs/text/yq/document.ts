@@ -19,7 +19,7 @@ import {
 import { refusedGap } from '../../../../../std/gap'
 import { groupBy } from '../../../../../std/group-by'
 import { parseYamlDocuments } from '../../../../../std/yaml-text'
-import { isArray, isObject, JqError, type Json, type JqObject, jqRefusal } from '../jq/json'
+import { isArray, isObject, JqError, type JqObject, type Json, jqRefusal } from '../jq/json'
 import { originOf } from '../jq/origins'
 
 /** This schema leaves every scalar a string, so that `0644` and `1.10` keep their spelling. */

@@ -2,7 +2,7 @@
 import { refusedGap } from '../../../../../std/gap'
 import { JqError, type Json, jqRefusal } from '../jq/json'
 import { JqLexer, type JqToken } from '../jq/lexer'
-import { identity, type Node, type JqOperator } from '../jq/syntax'
+import { identity, type JqOperator, type Node } from '../jq/syntax'
 import { definitions, jqFunctions } from './functions'
 
 /** The functions whose argument is a literal name, such as `env(HOME)`. They run while parsing. */

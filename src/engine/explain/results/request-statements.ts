@@ -1,0 +1,83 @@
+// Accounts for the visits and the browser's loads since an action.
+import type { Micros } from '../../sim/time'
+import type { MaybeStatement } from '../statements/statement'
+import type { ActionGroup } from './action-group'
+import type { Outcome } from './outcome'
+import type { VisitTally } from './visit-tally'
+
+export interface RequestStatements {
+  /** About failures that have ended. */
+  readonly failures?: MaybeStatement
+  /** Takes the place of `failures` for a rollout, whose result they belong to. */
+  readonly lostVisits?: MaybeStatement
+  /** What matters less than the rest of the result, such as that none has failed. */
+  readonly aside?: MaybeStatement
+  readonly failedCount?: number | undefined
+  /** Has the failures that go on. Undefined if none do. */
+  readonly failing?: VisitTally | undefined
+  /** Undefined unless visits get a client error. */
+  readonly rejection?: MaybeStatement
+}
+
+/** `outcome` is undefined while the action is held up. `visits` are those of all results. */
+export function summarizeRequests(
+  group: ActionGroup,
+  outcome: Outcome | undefined,
+  { now, visits }: { readonly now: Micros; readonly visits: VisitTally },
+): RequestStatements {
+  const rejection = outcome && (group.laterVisits.rejection(now) ?? group.visits.rejection(now))
+  const failing = [group.laterVisits, group.failingVisits].find((one) => one?.hasRecentFailure(now))
+  if (failing && !group.isOpen) return { failing, rejection }
+  if (!outcome) return openAccount(group, now)
+  const lostVisits = rolloutLoss(group, outcome)
+  if (lostVisits)
+    return {
+      lostVisits,
+      failedCount: isCounted(group) ? group.visits.failedCount : undefined,
+      rejection,
+    }
+  // Failures before or after the action would make its count look wrong beside the timeline.
+  if (group.hadEarlierFailures && !group.incident?.isOver) {
+    const lags = outcome.tone === 'good' && visits.hasRecentFailure(now)
+    return { aside: lags && { kind: 'cardLags' }, rejection }
+  }
+  return { ...closedAccount(group, outcome), rejection }
+}
+
+const isCounted = ({ hadEarlierFailures, hasUncountedFailure }: ActionGroup): boolean =>
+  !hadEarlierFailures && !hasUncountedFailure
+
+/** Undefined unless visits have failed during a finished rollout. A repair isn't blamed for them. */
+function rolloutLoss(group: ActionGroup, { tone, statements }: Outcome): MaybeStatement {
+  const isRollout = group.changesBy('updated', 'restarted', 'rolled-back').length > 0
+  if (!isRollout || tone !== 'good' || group.isOpen || group.incident) return undefined
+  const isRepair = statements.some((one) => one && one.kind === 'worksNow')
+  if (isRepair && group.hadEarlierFailures) return undefined
+  return group.visits.lostSince(group.from, isCounted(group))
+}
+
+function openAccount(
+  { incident, hasUncountedFailure }: ActionGroup,
+  now: Micros,
+): RequestStatements {
+  if (!incident || incident.isOver || incident.visits.failedCount === 0) return {}
+  const { visits, from } = incident
+  if (visits.hasRecentFailure(now)) return { failures: visits.recentStatements()[0] }
+  return hasUncountedFailure
+    ? {}
+    : { failures: visits.share(from), failedCount: visits.failedCount }
+}
+
+function closedAccount(group: ActionGroup, outcome: Outcome): RequestStatements {
+  const { laterVisits, hasUncountedFailure } = group
+  const incident = group.incident?.isOver ? group.incident : undefined
+  const tally = incident?.visits ?? group.visits
+  const { failedCount } = tally
+  if (group.isOpen || laterVisits.last || hasUncountedFailure) return {}
+  const isShare = incident && (incident.isHelped || group.changesBy('deleted').length === 0)
+  const statement = isShare ? tally.share(incident.from) : tally.count()
+  if (!statement) return {}
+  if (failedCount > 0) return { failures: statement, failedCount }
+  if (incident || outcome.tone === 'good') return { aside: statement, failedCount }
+  return { aside: outcome.type === 'cause' && laterVisits.slowness() }
+}
