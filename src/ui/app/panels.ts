@@ -1,8 +1,8 @@
 // Decides which panels are shown, and toggles those that have a button.
 
 import { DETAILS_BELOW_WIDTH_MIN, small } from '../base/window-width'
-import { closeConnectionTest } from '../commands/connection-test'
 import { shellStore } from '../commands/shell/shell-state'
+import { supported } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
@@ -21,7 +21,7 @@ import {
   showManifest,
 } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
-import { select, uiStore } from '../session/view/ui-state'
+import { uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { TOOLS } from './window-layout/tools'
 
@@ -43,7 +43,7 @@ export const openPanelsOf = perSession((session) => {
     const isPresenting = stores.presenter.getState().on
     const lesson = stores.lesson.getState()
     const { inspector, ...tools } = Object.fromEntries(
-      TOOLS.map((tool) => [tool.id, tool.isOpen(session)]),
+      supported(session, TOOLS).map((tool) => [tool.id, tool.isOpen(session)]),
     )
     const tabs = {
       // In presenter mode, the manifest counts only once the user has opened it there.
@@ -107,12 +107,11 @@ export function isPanelShown(
   return (isPresenting ? front : frontTab(page, open)) === panel
 }
 
-/** Gives the stage its full width back in presenter mode. An open story and the browser stay. */
+/** Gives the stage its full width back in presenter mode. The browser stays. */
 function closePresenterPanels(page: Page): void {
   removePanel(page, 'manifest')
   shellStore(page.shown).getState().hide()
-  select(page, undefined)
-  closeConnectionTest(page.shown)
+  for (const tool of TOOLS) if (!tool.staysForPresenter) tool.close?.(page.shown)
 }
 
 export function toggleManifest(page: Page): void {

@@ -38,7 +38,7 @@ const BrowserPanel = lazyComponent(() => import('../browser/browser-panel'))
 export const preloadLessonPanels = (isWorkshop: boolean) =>
   Promise.all([EditorTabs.preload(), (isWorkshop ? WorkshopPanel : LessonPanel).preload()])
 
-/** The stage and the panels, in the places of `arrangeDesk`. A hidden panel stays mounted. */
+/** The stage and the panels, in the places of `arrangeWindow`. A hidden panel stays mounted. */
 export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
   const page = usePage()
   const isSmall = small.use()

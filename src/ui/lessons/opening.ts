@@ -4,6 +4,7 @@ import { isSpeed, stepBegunBy } from '#engine/lab/runs/run'
 import type { RunFile } from '#engine/lab/runs/run-file'
 import { jsonEqual } from '#engine/std/json-equal'
 import type { Lesson, Step } from '#teaching/lessons/format/lesson'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { solutionMoves } from '#teaching/lessons/format/moves'
 import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { parseVariant } from '#teaching/lessons/format/parse-variant'
@@ -63,7 +64,7 @@ import { verdictOf } from './verdict'
 export async function openLesson(page: Page, source: LessonSource, step?: number): Promise<void> {
   const lesson = parseOrReport(page, source)
   if (!lesson) return
-  if (lesson.example) return page.features.playExample?.({ source, step })
+  if (hasTrait(lesson, 'ownPage')) return page.features.playExample?.({ source, step })
   if (lesson.exam) limitAttempts(page, source)
   const { open, opening } = lessonStore(page).getState()
   if (step === undefined && open?.source.id === source.id && open.source.text === source.text) {

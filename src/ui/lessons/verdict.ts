@@ -2,6 +2,7 @@
 
 import type { Caption } from '#engine/lab/explanations/caption'
 import { startEngine } from '#hosts/worker/client'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { actionsIn, describeDifference } from '#teaching/lessons/predictions/actions'
 import {
   answerIn,
@@ -38,7 +39,7 @@ function solutionOf({ lesson, session, status }: Attempt) {
 /** Plays the solution while the user works, if the verdict is certain to need it. */
 export function prepareVerdict(attempt: Attempt): void {
   const { lesson, status } = attempt
-  if (!lesson.example && !recordedAnswer(lesson, status.step)) void solutionOf(attempt)
+  if (hasTrait(lesson, 'grading') && !recordedAnswer(lesson, status.step)) void solutionOf(attempt)
 }
 
 async function compare(attempt: Attempt): Promise<StepVerdict> {
@@ -62,7 +63,7 @@ export function verdictOf(attempt: Attempt): StepVerdict | undefined {
   const { lesson, session, status } = attempt
   if (!status.choices?.length) return undefined
   // An example's goals state what its text claims, so its outcome needs no comparison.
-  if (lesson.example || answerIn(status) === recordedAnswer(lesson, status.step)) {
+  if (!hasTrait(lesson, 'grading') || answerIn(status) === recordedAnswer(lesson, status.step)) {
     return { type: 'judged', right: trueChoices(status) }
   }
   const verdicts = verdictsOf(session)

@@ -1,5 +1,6 @@
 import { type ReactNode, Suspense, useMemo } from 'react'
 import type { Moment } from '#engine/lab/runs/moment'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { LessonPlayback, playbackStore } from '../lessons/playback/lesson-playback'
 import { isStory } from '../lessons/playback/playback-state'
@@ -62,7 +63,7 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
     [back, next, togglePause, restart],
   )
   if (!open) return <Message title={title} error={error} />
-  if (open.lesson.example) {
+  if (hasTrait(open.lesson, 'ownPage')) {
     return (
       <SessionContext value={open.session}>
         <Suspense>

@@ -153,7 +153,7 @@ export interface Lesson {
   readonly isChallenge: boolean
   /** Undefined unless the title begins with "Exam" and `Time` follows. */
   readonly exam?: Exam
-  /** Undefined unless the lesson is an example, which has no grade and no progress. */
+  /** What the gallery shows of an example. Undefined for other lessons. To play either, use `hasTrait`. */
   readonly example?: ExampleFacts | undefined
   /** Undefined without `Vary`. */
   readonly variant?: Variant

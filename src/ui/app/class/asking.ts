@@ -2,6 +2,7 @@
 
 import { jsonEqual } from '#engine/std/json-equal'
 import type { Prediction } from '#teaching/lessons/format/lesson'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { plainText } from '#teaching/lessons/format/plain-text'
 import { choiceLetter } from '#teaching/lessons/predictions/solution'
 import { randomCode } from '#teaching/live-class/code'
@@ -80,7 +81,7 @@ function nextAsked(page: Page): Asked | undefined {
 
 /** Undefined until the projector shows the step's result. */
 function outcomeOf(page: Page, open: OpenLesson): string | undefined {
-  const hasSlides = open.lesson.example || presenterStore(page).getState().on
+  const hasSlides = hasTrait(open.lesson, 'ownPage') || presenterStore(page).getState().on
   const verdict = hasSlides && open.slide !== 'answer' ? undefined : verdictOf(open)
   if (verdict?.type !== 'judged') return undefined
   return `What happened: ${verdict.right.map(choiceLetter).join(', ') || 'none of these'}.`

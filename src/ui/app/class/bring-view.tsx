@@ -7,6 +7,7 @@ import { filesIn, secretsIn } from '#engine/lab/runs/run-contents'
 import { serializeRun } from '#engine/lab/runs/run-file'
 import { type ClassRules, openRules } from '#teaching/lessons/exam/class-rules'
 import { hasReview } from '#teaching/lessons/exam/review'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { withoutReview } from '#teaching/lessons/format/without-solutions'
 import { randomCode } from '#teaching/live-class/code'
 import { TITLE_LENGTH_MAX } from '#teaching/live-class/limits'
@@ -45,7 +46,7 @@ function lessonOffer(open: OpenLesson, rules: ClassRules): Offer {
   const source = { id: open.source.id, text }
   if (lesson.exam) return { title: lesson.title, file: { lesson: source, rules } }
   const suffix = lesson.steps.length > 1 ? `, step ${status.step + 1}` : ''
-  const file = lesson.example ? { example: source } : { lesson: source }
+  const file = hasTrait(lesson, 'ownPage') ? { example: source } : { lesson: source }
   return { title: lesson.title + suffix, file: { ...file, step: status.step } }
 }
 

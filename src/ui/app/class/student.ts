@@ -1,5 +1,6 @@
 // Connects a student's playground to the class. Its storage has only the work of this class.
 
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { plainText } from '#teaching/lessons/format/plain-text'
 import { SENTENCE_LENGTH_MAX, TITLE_LENGTH_MAX } from '#teaching/live-class/limits'
 import { JOIN_PATH } from '#teaching/live-class/messages'
@@ -63,7 +64,10 @@ async function readRun(page: Page): Promise<string> {
 
 const nameOf = ({ source, lesson }: OpenLesson): LessonName => ({
   id: source.id,
-  title: clip(lesson.example ? `Example: ${lesson.title}` : lesson.title, TITLE_LENGTH_MAX),
+  title: clip(
+    hasTrait(lesson, 'ownPage') ? `Example: ${lesson.title}` : lesson.title,
+    TITLE_LENGTH_MAX,
+  ),
 })
 
 function reportPlace(page: Page, client: StudentClient): void {
@@ -91,7 +95,7 @@ function placeOf(open: OpenLesson, seconds: number): StudentPlace {
   const index = holding >= 0 ? holding : (status.mistakesMade.at(-1) ?? -1)
   const message = stepOf(open).mistakes[index]?.message
   // An example has no work to do, so a student is never stuck in it.
-  const goals = lesson.example ? [] : status.goals
+  const goals = hasTrait(lesson, 'grading') ? status.goals : []
   return {
     lesson: nameOf(open),
     step: status.step,
@@ -100,7 +104,7 @@ function placeOf(open: OpenLesson, seconds: number): StudentPlace {
     goalsMet: goals.filter(({ holds }) => holds).length,
     goalCount: goals.length,
     hints: open.hintsShown,
-    isSolutionShown: open.isSolutionShown && !lesson.example,
+    isSolutionShown: open.isSolutionShown && hasTrait(lesson, 'grading'),
     seconds,
     mistake: message && {
       index,

@@ -2,6 +2,7 @@
 
 import { findExample, loadExample } from '#teaching/lessons/examples/catalog'
 import type { LessonFile } from '#teaching/lessons/format/lesson'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { solutionMoves } from '#teaching/lessons/format/moves'
 import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { parseJson } from '#teaching/live-class/messages'
@@ -90,7 +91,8 @@ async function start(page: Page, request: ExampleRequest): Promise<string | unde
     const [{ line, message } = { line: 1, message: '' }] = parsed.problems
     return `This example has errors. Line ${line}: ${message}`
   }
-  if (page.ended.aborted || !parsed.lesson.example) return "This lesson isn't an example."
+  if (page.ended.aborted || !hasTrait(parsed.lesson, 'ownPage'))
+    return "This lesson isn't an example."
   const { lesson } = parsed
   const playback = new LessonPlayback(page, { source, lesson })
   playback.onEnd = () => leaveExample(page)

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { closeConnectionTest } from '../../commands/connection-test'
+import type { NeedsCapability } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
 import type { DataSource } from '../../session/sources/derive'
 import { storyStore } from '../../session/teaching/story-state'
@@ -12,13 +13,15 @@ export const Inspector = lazyComponent(() => import('../../inspector/inspector')
 const ExplainPanel = lazyComponent(() => import('../../explain-panel/explain-panel'))
 const ConnectionPanel = lazyComponent(() => import('../../inspector/connection/connection-panel'))
 
-interface ToolRow {
+interface ToolRow extends NeedsCapability {
   readonly id: Tool
   readonly label: string
   /** What `isOpen` reads. */
   source(session: Session): DataSource
   isOpen(session: Session): boolean
   close?(session: Session): void
+  /** True if the tab stays open when presenter mode gives the stage its full width back. */
+  readonly staysForPresenter?: boolean
   render(session: Session): ReactNode
 }
 
@@ -35,6 +38,7 @@ export const TOOLS: readonly ToolRow[] = [
   {
     id: 'follow',
     label: 'Explain',
+    staysForPresenter: true,
     source: ({ page }) => storyStore(page),
     isOpen: ({ page }) => storyStore(page).getState().request !== undefined,
     close: ({ page }) => storyStore(page).getState().close(),
@@ -43,6 +47,7 @@ export const TOOLS: readonly ToolRow[] = [
   {
     id: 'connection',
     label: 'Connection',
+    needs: 'traffic',
     source: connectionTestStore,
     isOpen: (session) => connectionTestStore(session).getState().isOpen,
     close: closeConnectionTest,

@@ -1,6 +1,7 @@
 import type { Moment } from '#engine/lab/runs/moment'
 import { defaultSpec } from '#engine/lab/spec/spec'
 import { jsonEqual } from '#engine/std/json-equal'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { solutionMoves } from '#teaching/lessons/format/moves'
 import { playToStep } from '#teaching/lessons/play/play-to-step'
 import { send } from '#teaching/lessons/play/send'
@@ -93,7 +94,8 @@ export class LessonPlayback {
   openStep(step: number): Promise<void> {
     return this.#enqueue(async () => {
       await this.#reopen(step)
-      if (this.#subject.lesson.example && step === 0) this.update({ slide: 'intro' })
+      if (hasTrait(this.#subject.lesson, 'introSlide') && step === 0)
+        this.update({ slide: 'intro' })
     })
   }
 
@@ -211,7 +213,8 @@ export class LessonPlayback {
       const isDone = await this.#finish(() => this.#queuedBacks > 0)
       // The cluster of an example or a story stays as its text describes it.
       const { lesson } = this.#subject
-      if (!lesson.example && !isStory(lesson)) this.update({ isPaused: false })
+      if (!hasTrait(lesson, 'pausesBetweenSteps') && !isStory(lesson))
+        this.update({ isPaused: false })
       return isDone
     },
     restart: (step) => this.#reopen(step),
@@ -310,7 +313,7 @@ export class LessonPlayback {
       status,
       activity: runsAtOnce ? 'waiting' : 'idle',
       // An example waits at the moment before its point, for as long as the class talks.
-      isPaused: this.#subject.lesson.example !== undefined,
+      isPaused: hasTrait(this.#subject.lesson, 'pausesBetweenSteps'),
     })
     restoreDirection(page)
     if (runsAtOnce) void this.#run()
@@ -350,7 +353,7 @@ export class LessonPlayback {
     const hasJustEnded = isDone && activity === 'idle' && (isMet || phaseOf(open) !== 'done')
     // The cluster must not run ahead of a story's sentence, or of an example's answer.
     const holdsStory =
-      open.lesson.example !== undefined ||
+      hasTrait(open.lesson, 'pausesBetweenSteps') ||
       (isStory(open.lesson) && !open.isChanged && onlyWaits(open.lesson.steps[status.step + 1]))
     this.update({
       status,

@@ -1,5 +1,7 @@
 // What the player shows of a lesson, and the clock speed and stage direction that follow from it.
+
 import type { Lesson, Step } from '#teaching/lessons/format/lesson'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { solutionMoves } from '#teaching/lessons/format/moves'
 import { directionOf } from '#teaching/lessons/play/direction'
 import { originOf } from '#teaching/lessons/play/start'
@@ -18,10 +20,10 @@ export interface PlayedStep extends OpenLesson {
 
 export const STUCK_TEXT = "This step's goals weren't met in ten minutes of cluster time."
 
-export const isStory = ({ isChallenge, example, steps }: Lesson): boolean =>
-  !isChallenge &&
-  !example &&
-  steps.every(({ prediction, solutions }) => !prediction && solutions[0]?.length !== 0)
+export const isStory = (lesson: Lesson): boolean =>
+  !lesson.isChallenge &&
+  !hasTrait(lesson, 'ownPage') &&
+  lesson.steps.every(({ prediction, solutions }) => !prediction && solutions[0]?.length !== 0)
 
 /** Whether a step has no commands, and waits for something that an earlier step began. */
 export const onlyWaits = (step: Step | undefined): boolean =>
@@ -37,8 +39,9 @@ export function speedOf(open: PlayedStep): number {
 /** Auto plays every step without a speed of its own. */
 export function autoOf(open: PlayedStep) {
   const isAuto = stepOf(open).show?.speed === undefined && !open.lesson.isChallenge
-  // An example's command may itself wait, as `kubectl drain` does.
-  const isActive = open.lesson.example ? open.activity !== 'idle' : open.activity === 'waiting'
+  const isActive = hasTrait(open.lesson, 'skipsInCommands')
+    ? open.activity !== 'idle'
+    : open.activity === 'waiting'
   const isWaiting = isActive && !open.isChanged && !open.isStuck
   return {
     holdsAutoPauses: isAuto && phaseOf(open) !== 'question',
@@ -54,7 +57,7 @@ export const slideDirectionOf = (open: PlayedStep) =>
 export function stageDirectionOf(open: PlayedStep) {
   const { lesson, status } = open
   const direction = slideDirectionOf(open)
-  if (!lesson.example || hasRun(open) || !direction) return direction
+  if (!hasTrait(lesson, 'pausesBetweenSteps') || hasRun(open) || !direction) return direction
   const { start, firstStep } = originOf(lesson, status.step)
   const isEmpty = firstStep === status.step && start.moves.every(({ type }) => type === 'file')
   return isEmpty ? { view: direction.view, focus: direction.focus } : direction

@@ -1,6 +1,8 @@
 // A question's choices: first as buttons, then with the outcome.
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a question's choices never change order
+
 import { Check, X } from 'lucide-react'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { choiceLetter, trueChoices } from '#teaching/lessons/predictions/solution'
 import { formatCount } from '../../base/words'
 import { usePage } from '../../session/owners/contexts'
@@ -40,7 +42,7 @@ export function Choices({ open, isWide, onPredict }: Props & { onPredict(choice:
         <li
           key={choice}
           className="slide-choice"
-          data-testid={open.lesson.example ? 'example-choice' : 'slide-choice'}
+          data-testid={hasTrait(open.lesson, 'ownPage') ? 'example-choice' : 'slide-choice'}
         >
           <button
             type="button"
@@ -76,7 +78,10 @@ export function Outcome({ open, isWide }: Props) {
   const votes = useVotes(open)
   const right = trueChoices(open.status)
   return (
-    <ol className="slide-choices" data-testid={open.lesson.example && 'example-outcome'}>
+    <ol
+      className="slide-choices"
+      data-testid={hasTrait(open.lesson, 'ownPage') ? 'example-outcome' : undefined}
+    >
       {stepOf(open).prediction?.choices.map(({ sentence }, choice) => {
         const isRight = right.includes(choice)
         if (!isWide && !isRight && open.answer !== choice) return null

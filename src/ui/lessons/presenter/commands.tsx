@@ -1,5 +1,6 @@
 import { type Ref, useMemo } from 'react'
 import type { Lesson } from '#teaching/lessons/format/lesson'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { isGesture, solutionMoves } from '#teaching/lessons/format/moves'
 import { commandOutputsStore } from '../command-output'
 import { typedCommands } from '../playback/script-shell'
@@ -16,21 +17,23 @@ const OUTPUT_MARK = /\s*# output$/
 export const isStaging = ({ text }: ShownCommand): boolean => /^(lab|sleep) /.test(text)
 
 /** Returns a step's commands. An example has only those that a user would type, and only marked output. */
-export function useShownCommands({ steps, example }: Lesson, step: number): ShownCommand[] {
+export function useShownCommands(lesson: Lesson, step: number): ShownCommand[] {
+  const { steps } = lesson
+  const isSelective = hasTrait(lesson, 'selectedCommands')
   return useMemo(
     () =>
       solutionMoves(steps[step]!)
         .flatMap((move) =>
-          move.type === 'script' && !(example && isGesture(move)) ? typedCommands(move) : [],
+          move.type === 'script' && !(isSelective && isGesture(move)) ? typedCommands(move) : [],
         )
         .filter(({ text }) => !/# hidden$/m.test(text))
         .map(({ text, line }) => ({
           text: text.replace(OUTPUT_MARK, ''),
           line,
-          showsOutput: !example || OUTPUT_MARK.test(text),
+          showsOutput: !isSelective || OUTPUT_MARK.test(text),
         }))
         .filter((command) => command.showsOutput || !isStaging(command)),
-    [steps, example, step],
+    [steps, isSelective, step],
   )
 }
 

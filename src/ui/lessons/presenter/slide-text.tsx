@@ -1,3 +1,4 @@
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import './slide.css'
 import type { ReactNode } from 'react'
 import { withoutMoves } from '#teaching/lessons/format/moves'
@@ -24,7 +25,8 @@ export function SlideText({ open, isWide = false, children, onPredict, onRetry }
   const { intro, prediction, instructions, goals, hints, why } = stepOf(open)
   const slide = slideOf(open)
   const verdict = useVerdict(open)
-  const takesLessonIntro = intro.length === 0 && status.step === 0 && !lesson.example
+  const takesLessonIntro =
+    intro.length === 0 && status.step === 0 && !hasTrait(lesson, 'introSlide')
   const context = withoutMoves(takesLessonIntro ? lesson.intro : intro)
   const question = prediction && (
     <div className="slide-question" data-testid="slide-question">
@@ -36,7 +38,7 @@ export function SlideText({ open, isWide = false, children, onPredict, onRetry }
     if (verdict && hidesWhy(verdict)) return <Unjudged verdict={verdict} onRetry={onRetry} />
     return (
       <>
-        {(isWide || lesson.example) && question}
+        {(isWide || hasTrait(lesson, 'openPredictions')) && question}
         {prediction && <Outcome open={open} isWide={isWide} />}
         <div className="slide-why">
           <LessonText text={why.length > 0 ? why : context} />
@@ -44,8 +46,7 @@ export function SlideText({ open, isWide = false, children, onPredict, onRetry }
       </>
     )
   }
-  // An example's question stays while the cluster answers it.
-  if (showsQuestion(open) || (prediction && lesson.example)) {
+  if (showsQuestion(open) || (prediction && hasTrait(lesson, 'openPredictions'))) {
     return (
       <>
         <LessonText text={context} />
@@ -55,7 +56,7 @@ export function SlideText({ open, isWide = false, children, onPredict, onRetry }
     )
   }
   // A lesson's commands take the place of its context, and where room is short, of its instructions too.
-  const isReplaced = slide === 'run' && !lesson.example && canRun(open)
+  const isReplaced = slide === 'run' && hasTrait(lesson, 'solvingByHand') && canRun(open)
   const text = [...(prediction || isReplaced ? [] : context), ...withoutMoves(instructions)]
   return (
     <>

@@ -1,5 +1,6 @@
 // The order of a step's slides, for lessons, stories and examples. It doesn't depend on timing, so three presses
 // always answer an example's first step: one past the introduction, one for the action, and one for the answer.
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { solutionMoves } from '#teaching/lessons/format/moves'
 import type { ClickerMove } from '../../base/input/clicker'
 import { type OpenLesson, phaseOf, type Slide, stepOf } from '../../session/teaching/open-lesson'
@@ -19,24 +20,26 @@ export type SlideMove = { readonly label: string } & (
 export function slideOf(open: SlideState): Slide {
   const { slide = 'task' } = open
   const isSolvedByHand =
-    !open.lesson.example && phaseOf(open) === 'done' && stepOf(open).goals.length > 0
+    hasTrait(open.lesson, 'solvingByHand') &&
+    phaseOf(open) === 'done' &&
+    stepOf(open).goals.length > 0
   return slide === 'task' && isSolvedByHand ? 'run' : slide
 }
 
 /** Whether the step's commands have been started. */
 export const hasRun = ({ slide }: SlideState): boolean => slide === 'run' || slide === 'answer'
 
-/** Whether the choices are open. A lesson's prediction is final, but an example's can change until it runs. */
+/** Whether the choices are open. */
 export function showsQuestion(open: SlideState): boolean {
   if (slideOf(open) !== 'task' || !stepOf(open).prediction) return false
-  return open.lesson.example !== undefined || phaseOf(open) === 'question'
+  return hasTrait(open.lesson, 'openPredictions') || phaseOf(open) === 'question'
 }
 
 /** False if the step has nothing to do, or the link leaves out its solution. An example's step may only wait. */
 export function canRun(open: SlideState): boolean {
   const step = stepOf(open)
   const hasScript = solutionMoves(step).some(({ type }) => type === 'script')
-  return step.goals.length > 0 && (hasScript || open.lesson.example !== undefined)
+  return step.goals.length > 0 && (hasScript || !hasTrait(open.lesson, 'solvingByHand'))
 }
 
 /** Undefined at the end of a lesson, and if the user has to solve the step. */
@@ -52,7 +55,7 @@ function forwardMove(open: SlideState): SlideMove | undefined {
     return { label: 'Show the answer', type: 'finish', slide: 'answer' }
   if (slide === 'run' && !isDone) return { label: 'Skip wait', type: 'finish', slide }
   if (status.step < lesson.steps.length - 1) return { label: 'Next step', type: 'nextStep' }
-  return lesson.example && { label: 'Back to my cluster', type: 'end' }
+  return hasTrait(lesson, 'ownPage') ? { label: 'Back to my cluster', type: 'end' } : undefined
 }
 
 /** Undefined on the first slide. */
@@ -66,7 +69,8 @@ function backwardMove(open: SlideState): SlideMove | undefined {
   if (slide === 'run' || (prediction && !showsQuestion(open)))
     return { label: 'Restart step', type: 'restart', step }
   if (step > 0) return { label: 'Restart previous step', type: 'restart', step: step - 1 }
-  return open.lesson.example && { label: 'Back', type: 'show', slide: 'intro' }
+  if (!hasTrait(open.lesson, 'introSlide')) return undefined
+  return { label: 'Back', type: 'show', slide: 'intro' }
 }
 
 /** Returns what a press of the clicker does. Undefined if it does nothing. */

@@ -1,7 +1,9 @@
 // The state of the page's lesson. The Lesson tab, the spoilers and the stage's direction are computed
 // from it. Only `ui/lessons` changes it.
+
 import type { StepStatus } from '#engine/lab/lessons/lesson-step'
 import type { Lesson, Problem, Step } from '#teaching/lessons/format/lesson'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageInBrowser } from '../../base/page-storage'
 import { storageKey } from '../../base/saved-data'
@@ -148,8 +150,7 @@ export function hasSolution(open: OpenLesson): boolean {
 }
 
 export function hasBriefNarrator(open: OpenLesson): boolean {
-  // An example states its point itself.
-  if (open.lesson.example) return true
+  if (hasTrait(open.lesson, 'briefNarrator')) return true
   const { show, whyShow = show } = stepOf(open)
   return (phaseOf(open) === 'done' ? whyShow : show)?.narrator === 'brief'
 }

@@ -3,6 +3,7 @@
 
 import type { HiddenReason } from '#engine/client/connection'
 import { hiddenReasonTexts } from '#engine/lab/explanations/hidden-reasons'
+import { hasTrait } from '#teaching/lessons/format/lesson-traits'
 import type { Page } from '../owners/page'
 import { computedStore, pageStore } from '../owners/stores'
 import { notify } from '../view/ui-state'
@@ -37,10 +38,10 @@ export interface Spoilers {
 
 const exerciseStore = pageStore<{ readonly from?: number | undefined }>(() => ({}))
 
-/** A lesson's prediction is final, but an example's can change until its step runs. */
 function awaitsPrediction(open: OpenLesson): boolean {
   const { lesson, slide = 'task' } = open
-  const canChange = lesson.example && stepOf(open).prediction && slide === 'task'
+  const canChange =
+    hasTrait(lesson, 'openPredictions') && stepOf(open).prediction && slide === 'task'
   return Boolean(canChange) || phaseOf(open) === 'question'
 }
 
