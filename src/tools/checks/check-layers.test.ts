@@ -29,19 +29,20 @@ function errorsOf(files: Record<string, string>, known = {}): string[] {
 }
 
 it.each([
-  ["import { b } from '../ui/b'", 'sim-imports'],
-  ["import type { B } from '../ui/b'", 'sim-imports'],
-  ["export * from '../ui/b'", 'sim-imports'],
-  ["export type { B } from '../ui/b'", 'sim-imports'],
-  ["const é = '✓'; await import('../ui/b')", 'sim-imports'],
-  ["type B = import('../ui/b').B", 'sim-imports'],
+  ["import { b } from '../../ui/b'", 'sim-imports'],
+  ["import type { B } from '../../ui/b'", 'sim-imports'],
+  ["export * from '../../ui/b'", 'sim-imports'],
+  ["export type { B } from '../../ui/b'", 'sim-imports'],
+  ["const é = '✓'; await import('../../ui/b')", 'sim-imports'],
+  ["type B = import('../../ui/b').B", 'sim-imports'],
   ["import fs from 'node:fs'", 'node-only-in-server'],
   ["import './c'", 'src/engine/sim/c, which does not exist'],
+  ["import { c } from '#hosts/worker/c'", 'sim-imports'],
   ["import 'no-such-package'", 'which does not exist'],
 ])('rejects %s in a lower layer', (code, message) => {
-  expect(errorsOf({ 'src/engine/sim/a.ts': code, 'src/ui/b.ts': '' })).toEqual([
-    expect.stringContaining(message),
-  ])
+  expect(
+    errorsOf({ 'src/engine/sim/a.ts': code, 'src/ui/b.ts': '', 'src/hosts/worker/c.ts': '' }),
+  ).toEqual([expect.stringContaining(message)])
 })
 
 it('lets a controller import only its own directory', () => {

@@ -88,7 +88,9 @@ describe('the docs', () => {
 
   it("show every directory of src in the architecture's diagram and table", () => {
     const page = read('docs/develop/architecture.md')
-    const directories = files.flatMap((file) => /^src\/([\w-]+)$/.exec(file)?.[1] ?? []).sort()
+    const directories = files
+      .flatMap((file) => /^src\/(?:engine\/|teaching\/)?([\w-]+)$/.exec(file)?.[1] ?? [])
+      .sort()
     const rows = Array.from(page.matchAll(/^\| \[`([\w-]+)`\]/gm), ([, name]) => name)
     expect(rows.sort()).toEqual(directories)
     const boxes = read('docs/pictures/architecture.svg').matchAll(/"directory".*>([\w-]+)</g)

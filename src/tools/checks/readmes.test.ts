@@ -3,12 +3,14 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 
 const root = path.resolve(import.meta.dirname, '../../..')
-const topDirectories = fs
-  .readdirSync(path.join(root, 'src'), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
-  .map((entry) => `src/${entry.name}`)
+const directories = ['src', 'src/engine', 'src/teaching'].flatMap((parent) =>
+  fs
+    .readdirSync(path.join(root, parent), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((entry) => `${parent}/${entry.name}`),
+)
 
-it.each(topDirectories)(
+it.each(directories)(
   '%s has a README that names the files to read first and the allowed imports',
   (directory) => {
     const text = fs.readFileSync(path.join(root, directory, 'README.md'), 'utf8')
