@@ -38,8 +38,8 @@ export function missingObject(context: DiagnosisContext, kind: string, name: str
 }
 
 /**
- * Undefined if the reference works. For a target that can't be read, only `error` shows that it
- * doesn't: that is the kubelet's latest message about the pod.
+ * Undefined if the reference works. If objects of the target's kind can't be listed, the reference counts as broken
+ * only if `error`, the kubelet's latest message about the pod, reports that.
  */
 export function brokenReference(
   context: DiagnosisContext,

@@ -10,7 +10,7 @@ import type { Facts, Machinery } from './facts'
 import type { IndexedObjects } from './object-store'
 import { fieldSource, inherit, nameOf, ok } from './verdict'
 
-/** Timestamps have whole seconds, and an action follows its deadline by a moment. */
+/** The slack in comparing times: timestamps have whole seconds, and components act just after a deadline. */
 export const timeTolerance: Micros = seconds(2)
 
 /** The facts of one diagnosis, and the results that its rules share. */
@@ -42,7 +42,7 @@ export class DiagnosisContext {
     return results.get(argument) as T
   }
 
-  /** An object that depends on itself, as two apps that call each other do, finds itself `ok`. */
+  /** Returns an object's verdict. In a cycle, as of two apps that call each other, the inner call returns `ok`. */
   verdictOf(object: KubeObject): Verdict {
     if (!this.#verdicts.has(object)) {
       this.#verdicts.set(object, ok)
@@ -78,13 +78,13 @@ export class DiagnosisContext {
     return this.once(deadlinesBySubject).get(`${type} ${subject}`)?.at
   }
 
-  /** Returns a deadline as the timer of `field`, whose value is the time between its start and end. */
+  /** Describes a deadline as a timer with its setting, such as `tolerationSeconds: 300`. Undefined if none. */
   timer(type: Deadline['type'], subject: string, field: string): TimerSetting | undefined {
     const found = this.once(deadlinesBySubject).get(`${type} ${subject}`)
     return found && { setting: `${field}: ${(found.at - found.since) / seconds(1)}`, at: found.at }
   }
 
-  /** Returns a deadline while it can still be met. */
+  /** Returns `time` if it is in the future or has only just passed, and otherwise undefined. */
   ifAhead(time: Micros | undefined): Micros | undefined {
     return time !== undefined && time + timeTolerance > this.now ? time : undefined
   }
@@ -93,7 +93,7 @@ export class DiagnosisContext {
     return this.#facts.epochMs
   }
 
-  /** Converts a timestamp. A missing one is infinitely long ago. */
+  /** Converts an API timestamp to the time scale of `now`. A missing timestamp is infinitely long ago. */
   timeOf(timestamp: string | null | undefined): Micros {
     const epochMicros = timestamp ? parseTime(timestamp) : undefined
     return (epochMicros ?? Number.NEGATIVE_INFINITY) - this.epochMs * 1000
@@ -131,7 +131,7 @@ export class DiagnosisContext {
   }
 }
 
-/** A healthy cluster has no deadlines, and a dead worker has one for each pod. */
+/** Indexes the components' deadlines by type and subject, because a dead worker has a deadline for each pod. */
 function deadlinesBySubject({ machinery }: DiagnosisContext): ReadonlyMap<string, Deadline> {
   return new Map(
     machinery?.state.deadlines?.map((one) => {

@@ -72,8 +72,8 @@ const judgeWithOddSource = (context: DiagnosisContext, object: KubeObject): Verd
   withOddSource(context, judge(context, object))
 
 /**
- * A pure function of the facts. Its time grows with the number of pods. With `onlyId`, it has at most
- * that entry, and judges only what the entry depends on.
+ * Diagnoses a cluster. It is a pure function of the facts, and its time grows with the number of pods. With `onlyId`,
+ * the result has at most the entry with that id, and only what that entry depends on is examined.
  */
 export function diagnose(facts: Facts, onlyId?: string): Diagnosis {
   const context = new DiagnosisContext(facts, (shared, object) =>
@@ -126,7 +126,7 @@ function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Ent
   }
   const found =
     type === 'workload'
-      ? // A warning adds nothing to a failure that has its field.
+      ? // Drop a warning about the field that the verdict already blames.
         manifestWarnings(context, object).filter(({ source }) => !jsonEqual(source, verdict.source))
       : hiddenAddressRemarks(context, object, verdict)
   const [first, ...warnings] = verdict.cause ? [unlessApplying(context, verdict), ...found] : found

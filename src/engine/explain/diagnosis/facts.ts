@@ -39,7 +39,7 @@ export interface ProcessFacts {
   readonly hasFailed: boolean
   /** Whether systemd or the kubelet is going to start it again. */
   readonly willRestart: boolean
-  /** Its last log lines. Undefined unless it has failed, or is an API server that doesn't serve. */
+  /** The process's last log lines. Undefined unless it has failed, or is an API server that doesn't serve. */
   logTail(): string | undefined
 }
 
@@ -57,17 +57,17 @@ export interface StaticPodFacts {
 export interface RunFacts {
   /** The last log lines. Undefined unless a simulated program ended with an error. */
   readonly lastOutput: string | undefined
-  /** Its latest script that couldn't start, because the interpreter doesn't exist. */
+  /** The container's latest script that couldn't start, because its interpreter doesn't exist. */
   readonly badScript?: { readonly path: string; readonly interpreter: string } | undefined
-  /** Undefined unless it has exited, and some of its work counted as a success without running. */
+  /** What an exited container only pretended to run, such as `pg_dump`. Undefined if it skipped nothing. */
   readonly skippedWork?: string | undefined
-  /** Undefined unless it has exited, and some of its calls had failed. */
+  /** The network calls that had failed when the container exited. Undefined if none had, or if it still runs. */
   readonly failedCalls?: readonly FailedCall[] | undefined
   /** Whether the image's program isn't known, so that its ports are guessed. */
   readonly isGuessed: boolean
 }
 
-/** A file of an image that a volume covers, and doesn't replace. */
+/** A file of an image that is hidden by a mounted volume, which has no file at that path. */
 export type HiddenFile = { readonly path: string; readonly content: string }
 
 export interface OpenPort {
@@ -105,7 +105,7 @@ export interface Machinery {
   readonly causes: Pick<CauseRecord, 'firstId' | 'lastId' | 'step'>
   /** Whether a provider runs the masters. */
   readonly isHosted: boolean
-  /** Whether it also restarts those that fail. */
+  /** Whether the provider also restarts masters that fail. */
   readonly repairsMasters: boolean
   /** The tool that made the cluster, whose commands advice may name. */
   readonly installer: ClusterSpec['installer']
@@ -115,11 +115,11 @@ export interface Machinery {
   readonly storageDriver: string | undefined
   /** The time of the latest fault, repair or change of a leader, after which components retry. */
   disturbedAt(): Micros
-  /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
+  /** Looks up a process on a machine. The container runtime's name is `runtime`. Undefined if it hasn't run. */
   process(machine: string, name: string): ProcessFacts | undefined
   /** Undefined unless the process belongs in a static pod, and the kubelet and the runtime run. */
   staticPod(machine: string, process: string): StaticPodFacts | undefined
-  /** Undefined unless the process has a systemd unit that doesn't start at boot. */
+  /** Why a process's systemd unit doesn't start at boot. Undefined if it does, or if there is no such unit. */
   blockedUnit(machine: string, process: string): UnitBlock | undefined
   /** The `host:port` that a running kubelet calls, and the machine with that host, if any. */
   kubeletServer(machine: string): { address: string; machine: string | undefined } | undefined
@@ -145,11 +145,11 @@ export interface Machinery {
   runs(pod: Pod): boolean
   /** Whether a pod's sandbox has this address. One that was created again has a new one. */
   hasAddress(pod: Pod, ip: string): boolean
-  /** With `exited`, it skips a run that hasn't ended. */
+  /** Returns a container's latest run, or with `exited` its latest run that has ended. */
   lastRun(pod: Pod, container: string, state?: 'exited'): RunFacts | undefined
   /** The last log lines of a container's latest run in a state. Undefined for a stand-in. */
   logTail(pod: Pod, container: string, state: 'running' | 'exited'): string | undefined
-  /** The hidden files at or below a path, or with a program's name. Undefined if the image isn't known. */
+  /** The image's files that volumes hide. `name` is a path or a program. Undefined if the image isn't known. */
   hiddenFiles(pod: Pod, container: string, name: string): readonly HiddenFile[] | undefined
   /** The calls that have failed or are under way, from the container's latest run that made any. */
   failedCalls(pod: Pod, container: string): readonly FailedCall[]
@@ -159,13 +159,13 @@ export interface Machinery {
   isStopping(pod: Pod): boolean
   /** When the kubelet next tries to start a container. Undefined unless that is in a back-off. */
   restartAt(pod: Pod, container: string): Micros | undefined
-  /** Undefined if the probe has checked the container's current run, or isn't scheduled. */
+  /** The timer until a probe's first check of the current run. Undefined after that check, or if none is set. */
   firstProbeTimer(pod: Pod, container: string, type: string): TimerSetting | undefined
   /** Whether one of a probe's latest results, in any run of the container, was a success. */
   hasEverPassed(pod: Pod, container: string, type: string): boolean
-  /** Undefined unless the kubelet is stopping one of the pod's containers. */
+  /** The timer of a pod's grace period. Undefined unless the kubelet is stopping one of its containers. */
   stopTimer(pod: Pod): TimerSetting | undefined
-  /** Without the ports of add-ons such as CoreDNS, which only `componentListens` finds. */
+  /** The ports on which a pod listens. Those of add-ons such as CoreDNS are found only by `componentListens`. */
   openPorts(pod: Pod): readonly OpenPort[]
   componentListens(pod: Pod, port: number): boolean
   /** Whether a machine would get the image if it tried now. `mayPull` is false for the policy Never. */

@@ -33,7 +33,7 @@ interface Group {
 
 const none: readonly never[] = []
 
-/** Returns the names of the groups that an object belongs to. The first is that of its kind. */
+/** Returns the names of the index's lists that contain an object, such as `node worker-1`. The first is its kind. */
 function groupsOf(object: KubeObject): readonly string[] {
   const kind = typeOf(object)
   if (!kinds.has(kind)) return none
@@ -62,7 +62,7 @@ export class IndexedObjects {
   version = 0
   readonly #groups = new Map<string, Group>()
 
-  /** Adds or replaces an object. Objects of other kinds are ignored. */
+  /** Adds or replaces an object. An object whose kind isn't in `diagnosedKinds` is ignored. */
   set(object: KubeObject): void {
     const [kind, ...others] = groupsOf(object)
     const key = keyOf(object)

@@ -1,4 +1,4 @@
-// Moves the blame for a broken reference to its target, if several references agree against that.
+// Blames a broken reference's target instead of the reference, if several references agree on another value.
 
 import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
@@ -28,7 +28,7 @@ const isWithin = ({ object, path }: LinkedField, source: Source) =>
   jsonEqual(nameOf(object), source.object) &&
   source.field.every((key, index) => key === path[index])
 
-/** For example, two workloads read the Secret `login`, which was created as `logn`. */
+/** Blames the odd one out, such as the name of the Secret `logn` if two workloads both refer to `login`. */
 export function withOddSource<T extends Verdict>(context: DiagnosisContext, verdict: T): T {
   const { state, cause, source, via } = verdict
   if (state !== 'stuck' || via || source?.type !== 'object') return verdict

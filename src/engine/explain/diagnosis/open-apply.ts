@@ -1,4 +1,4 @@
-// An object that an Apply in progress hasn't sent yet isn't missing.
+// While an Apply is still sending its objects, a reference to an object that it hasn't sent yet isn't a mistake.
 
 import type { KubeObject } from '../../api/object'
 import { traitsOf } from '../../lab/diagnosis/causes'
@@ -10,7 +10,7 @@ import type { DiagnosisContext } from './context'
 import { diagnosedKinds } from './object-store'
 import { waiting } from './verdict'
 
-/** An Apply that seems to last longer is a series of them, or a controller's writes. */
+/** The longest time that one Apply can take. Writes that go on for longer are several Applies, or a controller's. */
 const applyTimeMax = seconds(60)
 
 const generatedKinds = /^(Event|Node|EndpointSlice|VolumeAttachment)$/
@@ -33,7 +33,7 @@ function applyStart(context: DiagnosisContext): Micros | undefined {
   return start
 }
 
-/** Turns a mistake in an object that has only just been applied into a wait for the rest. */
+/** Turns `stuck` into `waiting` if a later object of the Apply in progress may fix the cause, such as a Secret. */
 export function unlessApplying(context: DiagnosisContext, verdict: Verdict): Verdict {
   const { state, source, cause } = verdict
   if (state !== 'stuck' || source?.type !== 'object' || !traitsOf(cause).isMendable) return verdict

@@ -39,11 +39,11 @@ export function inherit(verdict: Verdict | undefined, id: string): Verdict | und
 
 const severities = { ok: 0, unknown: 1, waiting: 2, stuck: 3 }
 
-/** A wait that follows from a fault matters more than a normal step. */
+/** Ranks a verdict by its state. Within a state, a known source ranks higher, and then a known deadline. */
 const weightOf = ({ state, source, wait }: Verdict) =>
   4 * severities[state] + (source ? 2 : 0) + (wait?.until === undefined ? 0 : 1)
 
-/** Returns the most serious verdict, and of like waits the one that ends first. Undefined if all are `ok`. */
+/** Returns the most serious verdict, or among equals the one whose wait ends first. Undefined if all are `ok`. */
 export function worst(verdicts: Iterable<Verdict | undefined | false>): Verdict | undefined {
   let found: Verdict | undefined
   for (const verdict of verdicts) {
@@ -70,7 +70,7 @@ function existingPart(object: KubeObject, path: FieldPath): FieldPath {
   return missing < 0 ? path : path.slice(0, missing)
 }
 
-/** Names the first of the fields that the object has, or else the first one's nearest parent. */
+/** Blames the first of `fields` that the object has. If it has none, blames the first's nearest existing parent. */
 export function fieldSource(object: KubeObject, ...fields: readonly FieldPath[]): Source {
   const existing = fields.find((field) => existingPart(object, field) === field)
   const field = existing ?? existingPart(object, fields[0] ?? [])

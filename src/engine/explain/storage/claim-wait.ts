@@ -21,7 +21,6 @@ import {
 
 const createVolume = 'It is bound when you create a PersistentVolume that matches.'
 
-/** Returns what an unbound claim waits for. */
 export function claimWait(claim: PersistentVolumeClaim, objects: StorageObjects): StorageWait {
   const { name } = claim.metadata
   if (claim.spec.volumeName) return namedVolumeWait(claim, claim.spec.volumeName, objects)

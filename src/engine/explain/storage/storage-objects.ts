@@ -1,4 +1,4 @@
-// The objects from which the page and the captions explain storage, and the questions they share.
+// The lookups from which the page and the captions explain storage, and the functions that both use.
 import type {
   Node,
   PersistentVolume,
@@ -48,12 +48,10 @@ export interface StorageWait {
   readonly forcedDetachAt?: Micros | undefined
 }
 
-/** Returns a wait that is a normal step. */
 export function normalWait(brief: string, sentence: string, ...next: string[]): StorageWait {
   return { brief, sentence, next, isBlocked: false }
 }
 
-/** Returns a wait that is a problem. */
 export function blockedWait(brief: string, sentence: string, ...next: string[]): StorageWait {
   return { brief, sentence, next, isBlocked: true }
 }

@@ -11,7 +11,7 @@ const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|::1?)$/
 /** Matches the names that only the cluster's DNS resolves. */
 const clusterName = /^[\w-]+$|\.svc(\.|$)/
 
-/** Undefined unless the host or the command fails. Only a probe's `error` is known, not a hook's. */
+/** Finds a wrong host or command in a probe, or else in the postStart hook. Only a probe comes with an `error`. */
 export function actionMistake(
   context: DiagnosisContext,
   container: PodContainer,

@@ -37,6 +37,6 @@ export function missingProgram(message = ''): string | undefined {
   return name
 }
 
-/** Whether a container has a volume where programs can be. Its token is mounted under /var/run. */
+/** Whether a container has a mount that may hide programs. Those in /etc and /var, like its token's, don't count. */
 export const mayHidePrograms = ({ volumeMounts = [] }: Container): boolean =>
   volumeMounts.some(({ mountPath }) => !/^\/(etc|var)\//.test(mountPath))

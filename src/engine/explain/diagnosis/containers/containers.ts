@@ -15,7 +15,7 @@ import { type Micros, seconds } from '../../../sim/time'
 import { itemsAt } from '../../references/reference'
 import type { IndexedObjects } from '../object-store'
 
-/** A server that answers wrongly, or listens on other ports, has finished starting after this long. */
+/** A server that responds with an error, or listens on other ports, counts as fully started after this long. */
 export const answerTime = seconds(5)
 /** A program that shows no sign of life gets this long to start. */
 export const silenceTime = seconds(90)
@@ -59,11 +59,11 @@ export const commandFields = ({ path }: PodContainer): readonly FieldPath[] => [
   [...path, 'command'],
 ]
 
-/** A longer `sleep` only keeps a container alive. */
+/** A `sleep` that is longer than this isn't a startup delay: it only keeps the container alive. */
 const sleepSecondsMax = 1800
 const sleepUnits: { readonly [unit: string]: number } = { '': 1, s: 1, m: 60, h: 3600 }
 
-/** Returns how long a pod says that it takes to start: by `sleep`, or by its behavior's `start`. */
+/** Returns the startup delay that a pod's manifest shows: its `sleep` commands, plus its behavior's `start`. */
 export function statedDelay(pod: Pod, containers = pod.spec.containers): Micros {
   const sleeps = containers.flatMap((container) =>
     Array.from(
@@ -76,7 +76,7 @@ export function statedDelay(pod: Pod, containers = pod.spec.containers): Micros 
   return seconds(slept) + start
 }
 
-/** Returns the fields that can state the largest amount of a resource, in the order of `bounds`. */
+/** Returns the paths of a resource's `bounds` in the container, or the pod spec, that asks for the most of it. */
 export function resourceFields(
   spec: PodSpec,
   resource: string,

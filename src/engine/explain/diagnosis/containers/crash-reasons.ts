@@ -8,8 +8,8 @@ export interface CrashReason {
   /** The usual fix, in complete sentences. */
   readonly fix: string
   /**
-   * The fields of the container or the pod that can be at fault, the likeliest first. `config` stands
-   * for a mounted ConfigMap, and `host` for a Service with the name in `subject`.
+   * The fields of the container or the pod that can be at fault, the likeliest first. `config` means a mounted
+   * ConfigMap, and `host` means the Service whose name is in `subject`.
    */
   readonly fields: readonly string[]
   /** The file or the host that the log names. Can be empty. */

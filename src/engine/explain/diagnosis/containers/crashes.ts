@@ -1,4 +1,4 @@
-// Why a container ends, and whether it will again.
+// Why a container exits, and whether it will exit again.
 
 import type { ContainerStateTerminated } from '../../../api/generated/core-v1'
 import { claimKeysOf } from '../../../api/storage/claims'
@@ -24,11 +24,11 @@ import { isAbout, probeFailure } from './probes'
 import { unexpandedVerdict } from './unexpanded'
 import { crashFor, hiddenFile, volumeMistake } from './volume-mistakes'
 
-/** A container that lasts this long between two ends works most of the time. */
+/** A container that runs for longer than this between two exits works most of the time, so it isn't in a loop. */
 const runLengthMax = minutes(4)
 /** Without a known cause, this many crashes in a row are a loop. */
 export const crashesMin = 3
-/** A kill by a probe or for memory can be a single event. */
+/** One kill by a probe or for lack of memory can be an accident, so it takes this many to count as a loop. */
 const killsMin = 2
 
 /** The verdict for a container's exit, and the number of consecutive exits that confirm it. */
@@ -59,7 +59,7 @@ export function crashVerdict(context: DiagnosisContext, container: PodContainer)
   )
 }
 
-/** Explains the end of a container that isn't restarted. Undefined if it shows no lasting cause. */
+/** Explains the exit of a container that won't be restarted. Undefined unless the exit shows a lasting cause. */
 export function failureVerdict(
   context: DiagnosisContext,
   container: PodContainer,
@@ -71,7 +71,7 @@ export function failureVerdict(
   return verdict?.state === 'stuck' && verdict.source ? verdict : undefined
 }
 
-/** Returns the verdict of a container that only runs between two ends. Undefined if it may last. */
+/** Explains a running container that is expected to exit again like its last run. Undefined if it may keep running. */
 export function recurringVerdict(
   context: DiagnosisContext,
   container: PodContainer,
@@ -81,7 +81,7 @@ export function recurringVerdict(
   if (!run) return undefined
   const length = Math.max(0, context.timeOf(run.finishedAt) - context.timeOf(run.startedAt))
   const age = context.now - context.timeOf(state?.running?.startedAt)
-  // A probe's ticks don't follow the container's start, so runs that it ends vary by a period.
+  // A probe's timer isn't aligned with the container's start, so the time until a kill varies by one period.
   const { livenessProbe, startupProbe } = container.spec
   const slack = Math.max(10, livenessProbe?.periodSeconds ?? 0, startupProbe?.periodSeconds ?? 0)
   if (length > runLengthMax || age > 1.25 * length + seconds(slack)) return undefined
@@ -99,7 +99,7 @@ export function recurringVerdict(
     : undefined
 }
 
-/** Undefined if the run was ended from outside, or if what made it fail has changed since. */
+/** Explains a container's exit. Undefined if it was stopped from outside, or if the cause has changed since. */
 function endingOf(
   context: DiagnosisContext,
   container: PodContainer,
@@ -152,7 +152,7 @@ function endingOf(
     changedAt > context.timeOf(pod.status?.startTime) + timeTolerance
   )
     return undefined
-  // What has passed once may pass again after the restart, which is the probe's purpose.
+  // A probe that has passed before may pass again after the restart, so one kill doesn't prove a mistake.
   const isHopeless =
     isCertain && killer && !context.machinery?.hasEverPassed(pod, spec.name, killer)
   if (probe) return { verdict: probe.verdict, countMin: isHopeless ? 1 : killsMin }
@@ -169,7 +169,7 @@ function killerOf(context: DiagnosisContext, container: PodContainer, startedAt:
     (one) =>
       one.reason === 'Killing' && isAbout(container, one) && /failed/i.test(one.message ?? ''),
   )
-  // The kubelet's spam filter drops most Events of a loop.
+  // The kubelet's spam filter drops most Events of a crash loop, so an old Event counts if it has been repeated.
   if (!event || (context.occurredAt(event) < startedAt && (event.count ?? 1) < crashesMin))
     return undefined
   const [, probe] = /failed (liveness|startup) probe/.exec(event.message ?? '') ?? []
@@ -224,7 +224,7 @@ function knownEnding(
     if (context.writtenAt(service) + timeTolerance > startedAt) return undefined
   }
   const verdict = stuck({ type: 'crashesBecause', container: spec.name, reason, fix }, source)
-  // A container that runs again may have got past the reason.
+  // If the container is running again, the reason for its last crash may be gone.
   const isCertain = sharing || (!mayPass && !container.status?.state?.running)
   return { verdict, countMin: isCertain ? 1 : crashesMin }
 }
@@ -242,7 +242,7 @@ function sharedClaimSource(context: DiagnosisContext, { pod }: PodContainer): So
   return fieldSource(workload, ['spec', isUpdate ? 'strategy' : 'replicas'])
 }
 
-/** Returns the key of a mounted ConfigMap that has a text or a file's name, or else the only key. */
+/** Returns the mounted ConfigMap key that is the file `subject` or mentions it, or else the only mounted key. */
 function configSource(
   { objects }: DiagnosisContext,
   container: PodContainer,
@@ -290,7 +290,7 @@ function plainEnding(
       countMin: isOrdered ? 1 : crashesMin,
     }
   }
-  // A tool begins its errors with its own name.
+  // A command-line tool begins its error messages with its own name, as in `cp: can't stat`.
   const words = new Set(line.split(/[\s;&|/]+/))
   const error = output
     .split('\n')

@@ -29,7 +29,7 @@ export function lastErrorIn(log = ''): string | undefined {
   return line && shortenLine(withoutHeader(line))
 }
 
-/** The headers of klog and of etcd have the time, which would change a cause with every restart. */
+/** Removes klog's or etcd's header from a log line, because its time would change the cause with every restart. */
 function withoutHeader(line: string): string {
   const text = line
     .replace(/^[IWEF]\d{4} .*?\] (?:"command failed" err="(.*)"$)?/, '$1')
@@ -37,14 +37,14 @@ function withoutHeader(line: string): string {
   return text === line ? line : text.replaceAll('\\"', '"')
 }
 
-/** Returns gRPC's latest warning in an API server's log. Undefined unless the log ends with such. */
+/** Returns gRPC's warning that an API server can't reach etcd. Undefined unless the log ends with that warning. */
 export function etcdErrorIn(log = ''): { address: string; logLine: string } | undefined {
   const last = log.split('\n').findLast((line) => line && !line.includes('Error creating leases'))
   const [, address, error] = /\{Addr: "(.*?)".* desc = "(.*)"$/.exec(last ?? '') ?? []
   return address && error ? { address, logLine: shortenLine(error) } : undefined
 }
 
-/** Quotes the latest run of a container that has ended. Undefined if it logged nothing. */
+/** Returns the last error line, or else the last line, of a container's latest exited run. Undefined if none. */
 export const lastWordsOf = (
   { machinery }: DiagnosisContext,
   { pod, spec }: PodContainer,
@@ -54,7 +54,7 @@ export const lastWordsOf = (
 export const recentLog = ({ machinery }: DiagnosisContext, { pod, spec }: PodContainer): string =>
   (['exited', 'running'] as const).map((one) => machinery?.logTail(pod, spec.name, one)).join('\n')
 
-/** Quotes the container that made a pod fail. Undefined if there is none, or if it logged nothing. */
+/** Returns the last error line of the container that made a pod fail. Undefined if there is no such line. */
 export function failureLineOf(context: DiagnosisContext, pod: Pod): string | undefined {
   const failed = podContainers(pod).find(({ status }) => status?.state?.terminated?.exitCode)
   return failed && !pod.status.reason ? lastWordsOf(context, failed) : undefined

@@ -22,7 +22,7 @@ const nginxError =
 /** Matches the path of a directory or of a file with an extension. */
 const pagePath = /(\/|\.\w+)$/
 
-/** Returns the deepest mount of a directory that has a path. Undefined if the path is the image's own. */
+/** Returns the deepest volume mount above a path. Undefined if there is none, or if the path is a mount point. */
 export function mountAt({ spec }: PodContainer, path: string) {
   const [found] = (spec.volumeMounts ?? [])
     .map((mount, index) => ({ ...mount, index, at: mount.mountPath.replace(/\/+$/, '') }))
@@ -31,7 +31,7 @@ export function mountAt({ spec }: PodContainer, path: string) {
   return found?.at === path ? undefined : found
 }
 
-/** Undefined unless a volume is mounted one letter away from a directory of a missing file. */
+/** Finds a typo in a mountPath: one that differs by one letter from a parent directory of the missing file. */
 function misspelledMountReason({ spec }: PodContainer, path: string): CrashReason | undefined {
   for (const [index, { name, mountPath }] of (spec.volumeMounts ?? []).entries()) {
     const at = mountPath.replace(/\/+$/, '')
@@ -107,7 +107,7 @@ export function missingPage(
   return file === undefined ? undefined : pageIn(context, container, file)
 }
 
-/** Like `missingPage`, for the status that a client got. It reads no log, so it needs the usual root. */
+/** Like `missingPage`, for a client's 403 or 404. It reads no log, so it checks only the usual document roots. */
 export function missingServedPage(
   context: DiagnosisContext,
   pod: Pod,
@@ -122,7 +122,7 @@ export function missingServedPage(
   return undefined
 }
 
-/** Undefined unless a file belongs in a volume, and may be missing there. */
+/** Explains a page that a web server doesn't find in a volume. Undefined if the file's path isn't in a volume. */
 function pageIn(
   context: DiagnosisContext,
   container: PodContainer,
@@ -151,7 +151,7 @@ function pageIn(
     one.index === mount.index ? one.file : [],
   )
   const isListed = !!map && !files.includes(page)
-  // A request that nearly names a file has the typo, unless it asks for a directory's index.
+  // If the requested page is one letter away from an existing file, the typo is in the request, not in the volume.
   const isTypo = !file.endsWith('/') && files.some((one) => editDistance(one, page) === 1)
   if (!pagePath.test(file) || isTypo) return { reason, source: undefined, isListed }
   if (isListed && !configMap?.items)

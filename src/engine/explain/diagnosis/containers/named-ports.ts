@@ -3,7 +3,7 @@ import type { Source } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
 import { podContainers } from './containers'
 
-/** Returns the `containerPort` that a port's name stands for. Undefined for a number. */
+/** Returns the `containerPort` field of the pod's port with this name. Undefined if `port` is a number. */
 export function namedPortSource(
   context: DiagnosisContext,
   pod: Pod,

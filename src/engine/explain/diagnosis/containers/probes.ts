@@ -27,7 +27,6 @@ export type ProbeName = 'readiness' | 'liveness' | 'startup'
 /** The kubelet syncs a pod again after this long or more, which restarts a readiness probe's ticker. */
 const resyncSeconds = 60
 
-/** Whether an Event is about this container. */
 export const isAbout = ({ spec }: PodContainer, { involvedObject }: Event): boolean =>
   involvedObject.fieldPath?.endsWith(`{${spec.name}}`) === true
 
@@ -112,7 +111,7 @@ export function probeFailure(
     return found(false, `, because nothing has answered on port ${port}`)
   }
   const wrongPort = found(true, `, which asks port ${port} instead of ${others[0]}`, action, 'port')
-  // A probe that names its port has the number from the container's list.
+  // If the probe refers to its port by name, the wrong number is in the container's `ports`.
   const { port: written } = probe.httpGet ?? probe.tcpSocket ?? {}
   const source = namedPortSource(context, pod, written) ?? wrongPort.verdict.source
   return { ...wrongPort, verdict: { ...wrongPort.verdict, source } }
@@ -131,7 +130,7 @@ export function unreadyVerdict(
   const figures = { container: spec.name, probe: kind } as const
   const startedAt = context.timeOf(status?.state?.running?.startedAt)
   const firstAt = startedAt + seconds(initialDelaySeconds)
-  // The delay only skips ticks of the pod's own, so the first probe can be up to a period later.
+  // The initial delay only skips ticks of the probe's timer, so the first probe can be up to a period later.
   const timer = context.machinery?.firstProbeTimer(pod, spec.name, kind)
   const tickAt = context.ifAhead(timer?.at)
   const mayShift =
@@ -160,7 +159,6 @@ export function unreadyVerdict(
   return waiting({ type: 'probing', ...figures }, 'start')
 }
 
-/** Explains an init container that is still running. */
 export function initVerdict(context: DiagnosisContext, container: PodContainer): Verdict {
   const { pod, spec, status } = container
   const cause = { type: 'initializing', container: spec.name } as const

@@ -10,7 +10,7 @@ import { variableSource, variablesIn } from './variables'
 const references = /(?<!\$)\$(?:\([\w.-]+\)|\{\w+\}|[A-Z_][A-Z\d_]+\b)/g
 const shellCall = /\b(ba|da|a)?sh\b.* -\w*c/
 
-/** Undefined unless `evidence`, such as a host or an error, has a reference that the kubelet leaves. */
+/** Finds a variable reference that the kubelet didn't expand, and that appears in `evidence`: a host or an error. */
 export function unexpandedVerdict(
   context: DiagnosisContext,
   container: PodContainer,
@@ -22,7 +22,7 @@ export function unexpandedVerdict(
   const words = (shellCall.test(commandLineOf(spec)) ? [] : (['command', 'args'] as const)).map(
     (key) => ({ key, line: spec[key]?.join(' '), path: [key] }),
   )
-  // A Secret's value has no `line`, so none is quoted.
+  // A variable from a Secret has no `line`, so its value is never quoted.
   for (const [index, holder] of [...variables, ...words].entries()) {
     for (const reference of holder.line?.match(references) ?? []) {
       if (!evidence.toLowerCase().includes(reference.toLowerCase())) continue

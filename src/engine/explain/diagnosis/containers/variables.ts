@@ -24,7 +24,7 @@ export function callerOf(objects: IndexedObjects, { pod, spec }: PodContainer): 
   }
 }
 
-/** The values are those that the container would get if it started now. */
+/** Returns a container's environment variables, with the values that it would get if it started now. */
 export const variablesIn = (
   { objects }: DiagnosisContext,
   container: PodContainer,
@@ -40,10 +40,10 @@ export function variableSource(
   return context.podSource(pod, [...path, ...field, 'value'])
 }
 
-/** The names of variables that can't hold a binary key. */
+/** Matches the names of variables whose values must be text, and can't be binary data such as an encryption key. */
 export const textVariable = /(^|_)(PASSWORD|PASS|USER|USERNAME|HOST|URL)$/i
 
-/** Finds a variable or a file whose Secret has plain text under `data` that is valid base64. */
+/** Finds a Secret value that a pod uses, and that was written under `data` without being encoded as base64. */
 export function unencodedSecretRemark(
   context: DiagnosisContext,
   pod: Pod | undefined,

@@ -30,7 +30,7 @@ export const crashFor = (
   message?: string,
 ): Verdict => stuck({ type: 'crashesBecause', container: spec.name, ...words }, source, message)
 
-/** Undefined unless a volume hides one of these programs or files. It may replace a server's pages. */
+/** Finds a volume that hides one of the named files. Web pages don't count, because a volume may replace them. */
 export function hiddenFile(
   context: DiagnosisContext,
   container: PodContainer,
@@ -62,7 +62,7 @@ export function hiddenListener(
     const file = volumeMounts
       .flatMap(({ mountPath }) => machinery.hiddenFiles(pod, name, mountPath) ?? [])
       .find(({ content }) => content.match(/(?<=^[ \t]*listen[ \t]+)\d+/gim)?.includes(`${port}`))
-    // A server's configuration is in a directory with its name, and another command doesn't read it.
+    // Skip a container whose command doesn't read the file: /etc/nginx/ is read only by a command with `nginx`.
     const words = commandLineOf(container.spec).match(/\w+/g)
     if (!file || container.isInit || words?.every((one) => !file.path.includes(`/${one}/`)))
       continue

@@ -15,12 +15,12 @@ import { probeVerdict, processVerdict } from './process-faults'
 import { outlookOf, willHavePower } from './processes'
 import { slowInControlPlane, slowSource, tooSlowVerdict, unlessTooSlow } from './slow-machines'
 
-/** Each part is undefined if it works, and otherwise has the verdict for entries that need it. */
+/** The control plane's verdict. Each optional verdict is for the entries that depend on that part. */
 export interface ControlPlane {
   readonly verdict: Verdict
-  /** Whether any API server can write to etcd. */
+  /** Why no API server can write to etcd. Undefined if one can. */
   readonly store?: Verdict | undefined
-  /** Whether workers can reach such a server. */
+  /** Why workers can't reach an API server that can write. Undefined if they can. */
   readonly api?: Verdict | undefined
   readonly controllers?: Verdict | undefined
   readonly scheduler?: Verdict | undefined
@@ -52,7 +52,7 @@ function examine(context: DiagnosisContext): ControlPlane {
   const members = voters(state).map(({ machine }) => machine)
   const coming = members.filter((id) => outlookOf(context, id, 'etcd') !== 'down')
   const peersOf = (id: string) => coming.filter((other) => !isCutBetween(state, id, other))
-  // A member gets its data only from a leader that it reaches directly.
+  // An etcd member gets its data only from a leader that it reaches directly.
   const leaders = quorum.leader
     ? [quorum.leader.machine]
     : coming.filter((id) => peersOf(id).length >= quorum.needed)
@@ -77,7 +77,7 @@ function examine(context: DiagnosisContext): ControlPlane {
   ])
   const leaderOf = (...components: (keyof typeof roles)[]) => {
     const leader = unlessTooSlow(context, leaderVerdict(context, components, masters))
-    // No Lease can be taken without a store, so a takeover has no deadline until it is back.
+    // No Lease can be taken until an API server can write to etcd, so until then a takeover has no deadline.
     return store?.state === 'waiting' && leader?.state === 'stuck' ? leader : (store ?? leader)
   }
   const leadership = leaderOf('kube-controller-manager', 'kube-scheduler')
@@ -95,7 +95,7 @@ function examine(context: DiagnosisContext): ControlPlane {
   }
 }
 
-/** An API that is on its way back is named first, although a missing leader keeps the entry stuck. */
+/** Merges both verdicts. If the API is recovering but no leader will return, it is `stuck` with the API's cause. */
 function combined(api: Verdict | undefined, leadership: Verdict | undefined): Verdict | undefined {
   if (!api || leadership?.state !== 'stuck') return api ?? leadership
   return api.state === 'waiting' ? { ...leadership, cause: api.cause } : worst([api, leadership])
@@ -107,7 +107,7 @@ function remarkOn(context: DiagnosisContext, { alive: votes, members }: Quorum):
   return votes < members ? remark({ type: 'quorumKept', votes, members }) : ok
 }
 
-/** Returns the link between two groups that is cut. Undefined if there is none. */
+/** Returns a cut link between a machine in `from` and a machine in `to`. Undefined if there is none. */
 export function cutLink(
   { machinery }: DiagnosisContext,
   from: readonly string[],
@@ -180,7 +180,7 @@ function withOrigin(verdict: Verdict, origin: FaultOrigin | undefined): Verdict 
   )
 }
 
-/** Undefined unless every API server runs, but not where its probes and clients expect it. */
+/** Undefined unless every API server runs but fails its probes, as when its flags set another port. */
 function misplacedServer(
   context: DiagnosisContext,
   masters: readonly string[],
@@ -262,7 +262,7 @@ function leaderVerdict(
   return hasExpired ? waiting(cause, 'election') : waiting(cause, 'leaseExpiry', until, timer)
 }
 
-/** Whether a candidate has had the time to get a Lease. It needs the API server on its own master. */
+/** Whether a component and its master's API server have run for long enough that it should have got its Lease. */
 function hasLongTried(context: DiagnosisContext, master: string, name: string): boolean {
   const machinery = context.machinery as Machinery
   return [name, 'kube-apiserver'].every((one) => {
@@ -272,7 +272,7 @@ function hasLongTried(context: DiagnosisContext, master: string, name: string): 
   })
 }
 
-/** Checks the user's own way to the API, which also fails for reasons that no machine shows. */
+/** Checks the user's own connection to the API, which can also fail while all machines look healthy. */
 function clientVerdict(context: DiagnosisContext, machinery: Machinery): Verdict | undefined {
   const { api, machines } = machinery.state
   const endpoint = apiEndpointOf(machines)

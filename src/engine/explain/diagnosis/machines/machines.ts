@@ -86,7 +86,7 @@ function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undef
     powerVerdict(context, machine) ?? processVerdict(context, id, ['runtime', 'kubelet'])
   if (local?.state === 'stuck') return local
   const { store } = controlPlaneOf(context)
-  // Without a store nothing changes, so a pod isn't lost only because its kubelet reaches no API.
+  // While no API server can write, nothing is evicted, so a kubelet that reaches no API doesn't make its pods lost.
   if (store && !(machine.role === 'worker' && isIsolated(context, machine)))
     return local ?? (isReady(node) ? undefined : store)
   const access = apiAccess(context, machine) ?? kubeletServerVerdict(context, id)
@@ -140,8 +140,8 @@ export function sendsHeartbeats(context: DiagnosisContext, id: string): boolean 
 }
 
 /**
- * Returns the wait until a lost machine's Node is NotReady. Undefined if it is Ready again and again,
- * because only the way back from the API's endpoint is cut, and its status reports still arrive.
+ * Returns the wait until a lost machine's Node is NotReady. Undefined if the Node keeps turning Ready again, because
+ * only the direction from the API endpoint to the machine is cut, so that the kubelet's status reports still arrive.
  */
 export function notReadyWait(context: DiagnosisContext, id: string): Wait | undefined {
   const lacksRuntime = outlookOf(context, id, 'runtime') !== 'running'
@@ -185,7 +185,7 @@ function reportedVerdict(context: DiagnosisContext, machine: string): Verdict {
   )
 }
 
-/** Undefined unless a Node's heartbeats pass a severely slow machine. */
+/** Blames a NotReady Node on a severely slow machine: its own, or one of the control plane. Undefined if none is. */
 function slowNodeVerdict(
   context: DiagnosisContext,
   node: string,
@@ -209,7 +209,7 @@ function componentVerdict(context: DiagnosisContext, machine: MachineState): Ver
   const { id, role } = machine
   const { machinery } = context
   const hasEtcd = machinery?.state.etcd.some((one) => one.machine === id)
-  // Without a store, the other components fail as a consequence.
+  // While no API server can write to etcd, a master's other components fail only as a consequence.
   const isServer = role === 'master' && !controlPlaneOf(context).store
   return processVerdict(context, id, [
     ...(hasEtcd ? ['etcd'] : []),
@@ -254,7 +254,7 @@ function pressureVerdict(context: DiagnosisContext, node: Node | undefined): Ver
   const cause: Cause = { type: 'pressure', machine, condition: found.type }
   const until = context.deadline('pressureEnd', machine)
   const source = machineSource(machine)
-  // The kubelet evicts pods until it has enough again, and then waits for its transition period.
+  // The kubelet evicts pods until the resource is no longer short, and then waits for its transition period.
   const isEvicting = context.now < context.timeOf(found.lastTransitionTime) + joinTime
   return until !== undefined || isEvicting
     ? { ...waiting(cause, 'pressureEnd', until), source }
@@ -268,7 +268,7 @@ export function forwardingVerdict(context: DiagnosisContext, machine: string): V
   return isOff ? stuck({ type: 'noForwarding', machine }, machineSource(machine)) : undefined
 }
 
-/** A cordoned node does its job, but a drain of it may never end. */
+/** Finds a PodDisruptionBudget that would block the drain of a cordoned node. The node itself is still `ok`. */
 function drainRemark(context: DiagnosisContext, machine: string): Verdict | undefined {
   if (!context.node(machine)?.spec?.unschedulable) return undefined
   const pods = context.objects.podsOn(machine).filter(isPodActive)

@@ -1,4 +1,4 @@
-// Addresses in a node's own configuration that lead nowhere.
+// Finds wrong addresses in a node's own configuration: its kubelet's API server, and its port mappings.
 
 import type { Service } from '../../../api/generated/core-v1'
 import { hostPortsOf } from '../../../api/workloads/host-ports'
@@ -27,7 +27,7 @@ export function kubeletServerVerdict(context: DiagnosisContext, id: string): Ver
   return source && stuck({ ...cause, master: target }, source)
 }
 
-/** Finds a port mapping that has just refused a request, and whose port nothing has claimed since. */
+/** Finds a port mapping that has just refused a request, and whose port is still no nodePort or hostPort. */
 export function mappingRemark(
   { objects, machinery }: DiagnosisContext,
   machine: string,

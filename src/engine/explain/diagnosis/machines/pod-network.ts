@@ -1,4 +1,4 @@
-// Why the pods on a node get no network. It is one cause of the machine, which its pods inherit.
+// Why the pods on a node get no network. The cause is reported once, for the machine, and its pods inherit it.
 
 import type { Pod } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'

@@ -21,7 +21,7 @@ const processTitles: { readonly [process: string]: string } = {
 
 const staticPods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 
-/** A running component fails a probe like this only if its flags and the probe don't match. */
+/** Matches the probe failures that a running component has only if its flags and its probe don't match. */
 const mismatch = /connection refused$|statuscode: 4\d\d$/
 /** What the kubelet and the runtime put around an error. */
 const wrappers = [
@@ -41,7 +41,7 @@ export function processVerdict(
   const isReturning = outlookOf(context, machine, name) === 'returning'
   const fault = isReturning ? undefined : faultOf(context, machine, name)
   if (name === 'kube-apiserver' && !isReturning && (!fault || fault.type === 'noEtcd')) {
-    // An API server fails its probes while its etcd member is down, or is too slow, or its leader is.
+    // An API server fails its probes while its etcd member is down, or while that member or the leader is slow.
     const hasMember = context.machinery?.state.etcd.some((one) => one.machine === machine)
     const member = hasMember && processVerdict(context, machine, ['etcd'])
     if (member) return member
@@ -54,7 +54,7 @@ export function processVerdict(
   return isReturning ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
 }
 
-/** Undefined if the process was only stopped. */
+/** Returns why a process doesn't run, such as an invalid manifest. Undefined if it was only stopped. */
 function faultOf(
   { machinery }: DiagnosisContext,
   machine: string,

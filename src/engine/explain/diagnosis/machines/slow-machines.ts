@@ -10,7 +10,7 @@ import { jsonEqual } from '../../../std/json-equal'
 import type { DiagnosisContext } from '../context'
 import { machineSource, remark, stuck } from '../verdict'
 
-/** The waits that end without the pod's kubelet. */
+/** The waits that a controller ends, so that a slow kubelet can't delay them. */
 const controllerWaits: readonly WaitType[] = ['nodeNotReady', 'nodeTaint', 'podEviction', 'detach']
 
 const findSlowness = ({ machinery }: DiagnosisContext) =>
@@ -18,7 +18,7 @@ const findSlowness = ({ machinery }: DiagnosisContext) =>
 const findSevere = (context: DiagnosisContext) =>
   severeParts(context.once(findSlowness), context.machinery?.state.etcd ?? [])
 
-/** Returns the first severely slow machine that matches, with its equals. Undefined if there is none. */
+/** Returns the first severely slow machine that matches, and all matches that are as slow. Undefined if none does. */
 export function slowAmong(
   context: DiagnosisContext,
   matches: (id: string, slowness: Slowness) => boolean,
@@ -49,7 +49,7 @@ export function tooSlowVerdict(context: DiagnosisContext): Verdict | undefined {
   return slow && stuck({ type: 'slowControlPlane', ...slow }, slowSource(slow))
 }
 
-/** Replaces a symptom of the control plane with the slowness that causes it, if any. */
+/** Replaces a control-plane verdict, such as an election, with the slow machines that cause it, if there are any. */
 export function unlessTooSlow(
   context: DiagnosisContext,
   verdict: Verdict | undefined,
@@ -58,7 +58,7 @@ export function unlessTooSlow(
   return (isSymptom && context.once(tooSlowVerdict)) || verdict
 }
 
-/** Explains a Service with sound endpoints. Every worker forwards its requests, so each one counts. */
+/** Finds slow machines that delay a Service's requests. Any worker can forward a request, so all workers count. */
 export function slowServiceVerdict(
   context: DiagnosisContext,
   service: Service,
@@ -87,7 +87,7 @@ export function slowServiceVerdict(
     : undefined
 }
 
-/** Removes a deadline that a slow control plane, or the slow machine of the verdict's pod, can break. */
+/** Removes a verdict's deadline if the control plane, or the machine of its pod, is so slow that it may be missed. */
 export function withoutUnsafeDeadline<T extends Verdict>(context: DiagnosisContext, verdict: T): T {
   const { wait, pod = '' } = verdict
   if (wait?.until === undefined) return verdict

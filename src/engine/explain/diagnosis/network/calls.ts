@@ -26,8 +26,8 @@ import { runningCallVerdict } from './own-calls'
 import { readySince } from './ready-since'
 
 /**
- * The calls of each container's spec, with the lists of objects that they were found in. Keyed weakly,
- * because a search takes about a millisecond, and its inputs rarely change.
+ * Caches the calls of each container spec, with the lists of objects that were searched. It is keyed weakly. A search
+ * takes about a millisecond, and its inputs rarely change.
  */
 const callsCache = new WeakMap<
   Container,
@@ -37,7 +37,7 @@ const callsCache = new WeakMap<
 /** Matches the commands with which scripts wait for a host, and captures its name. */
 const hostCheck =
   /\b(?:nslookup|getent hosts|nc(?: -\w+(?: \d+)?)*|pg_isready -h|ping(?: -c ?\d+)?) ([a-z][a-z\d-]*)(\.\S*)?/g
-/** Matches an `nslookup` whose exit code decides, and captures a name without the cluster's domain. */
+/** Matches an `nslookup` whose exit code a script depends on, and captures a name without the cluster's domain. */
 const shortLookup =
   /\bnslookup ([a-z][a-z\d-]*)(?:\.([a-z][a-z\d-]*)(?:\.svc)?)?(?: *[\d&]?> ?[^\s;]+)* *(?:[;\n]\s*do\b|&&|\|\| exit|$)/g
 /** Matches the images whose `nslookup` is that of BusyBox 1.29 or later. */
@@ -94,7 +94,7 @@ function checkedHosts(
   })
 }
 
-/** Returns the existing Services whose full names are in the files of a program that isn't guessed. */
+/** Returns the existing Services that a container's mounted ConfigMaps name in full. Empty for a stand-in. */
 function namedServices(objects: IndexedObjects, container: PodContainer): readonly ServiceCall[] {
   return (isStandIn(container.spec) ? [] : mountedFiles(objects, container))
     .flatMap(({ map, key, text }) =>
@@ -144,7 +144,7 @@ export function brokenCallVerdict(
   const source = callSource(context, container, call)
   const { target } = call
   const isOperated = !service && context.customObjects().some((one) => mayCreate(one, target))
-  // The line that names an operator's Service may be right.
+  // An operator may be meant to create this Service, so the setting that names it isn't blamed.
   if (isOperated)
     return stuck({ type: 'notOperated', name: target.name }, context.podSource(container.pod))
   if (!service) return stuck(missingObject(context, 'Service', target.name), source)
@@ -204,7 +204,7 @@ export function dependencyVerdict(
   return own ? { ...own, state: 'stuck' } : found
 }
 
-/** Returns since when all Services that a container calls have had their present pods, or -Infinity. */
+/** Returns the latest `readySince` of the Services that a container calls and of DNS. -Infinity if it calls none. */
 export function dependenciesReadyAt(context: DiagnosisContext, container: PodContainer): Micros {
   const called = requiredCalls(context, container).flatMap((call) => serviceOf(context, call) ?? [])
   const dns = called.length > 0 ? dnsService(context) : undefined

@@ -29,7 +29,7 @@ const settings = {
 /** Matches the variables that the kubelet and the runtime set. */
 const implicitVariable = /^HOSTNAME$|_SERVICE_(HOST|PORT)|_PORT_\d/
 
-/** False for a pod's field, and for a key that was deleted after the start, whose values aren't known. */
+/** Whether a variable is known to be empty. False for a `fieldRef` or a deleted key, whose values aren't known. */
 export const isEmpty = ({ spec }: PodContainer, { key, value, from }: Setting): boolean =>
   value === '' && (!!from || !spec.env?.find(({ name }) => name === key)?.valueFrom)
 

@@ -1,4 +1,4 @@
-// The NetworkPolicies that have dropped a request in the last minute, which may be what they are for.
+// Finds the NetworkPolicies that have dropped a request in the last minute. That may be intended, so it is a remark.
 
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { type KubeObject, splitKey } from '../../../api/object'
@@ -7,7 +7,7 @@ import type { DiagnosisContext } from '../context'
 import { fieldSource, remark } from '../verdict'
 import { blockingPolicy, callBlocker, lookupBlocker } from './policy-blocks'
 
-/** Returns a remark for each workload that a policy isolates, or for the other end if that pod is gone. */
+/** Returns a remark for each workload whose policy dropped a request, or for its peer if the pod is gone. */
 export function dropRemarks(context: DiagnosisContext): ReadonlyMap<KubeObject, Verdict> {
   const { objects, machinery } = context
   const remarks = new Map<KubeObject, Verdict>()
@@ -18,7 +18,7 @@ export function dropRemarks(context: DiagnosisContext): ReadonlyMap<KubeObject, 
     if (!policy) continue
     const callerKey = route.caller.replace(/^pod\//, '')
     const pods = [callerKey, route.pod ?? ''].map((key) => objects.get<Pod>('Pod', key))
-    // Another policy or label may allow the next request.
+    // Skip the drop if a policy or a pod has changed since, because the next request may be allowed.
     const inputs = [...pods, ...objects.listIn('NetworkPolicy', policy.metadata.namespace)]
     if (inputs.some((one) => one && context.writtenAt(one) > lastAt)) continue
     const [from, to] = pods.map((pod) => pod && context.workloadOf(pod))

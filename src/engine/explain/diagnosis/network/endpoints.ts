@@ -69,7 +69,7 @@ export function backendsOf(
   })
 }
 
-/** After a reboot, another pod can have an outdated endpoint's address. */
+/** Corrects an endpoint to the pod that really has its address, which can be another pod after a reboot. */
 function withReceiver(
   { objects, machinery }: DiagnosisContext,
   service: Service,
@@ -91,7 +91,7 @@ export function nodeViews(context: DiagnosisContext): { connected: string[]; out
   for (const machine of context.machinery?.state.machines ?? []) {
     const { id, power } = machine
     if (!actsAsWorker(machine) || power !== 'on' || machine.isReset) continue
-    // A worker gets no requests before its first rules.
+    // A worker gets no requests until its kube-proxy has written its first rules.
     if (!context.machinery?.slicesOn(id, 'default/kubernetes').length) continue
     if (isIsolated(context, machine)) continue
     const isCurrent =
@@ -244,7 +244,7 @@ function hasDefaultTargetPort({ metadata, spec }: Service): boolean {
   return isCopy === true && applied?.includes('"targetPort"') === false
 }
 
-/** `isStranger` if the pods of another workload do listen, so that the selector is too wide. */
+/** Explains a pod's closed port. `isStranger` if another workload's pods do listen, so the selector is too wide. */
 function deafVerdict(
   context: DiagnosisContext,
   service: Service,

@@ -23,7 +23,7 @@ import { backendsOf } from './endpoints'
 import { loginVerdict } from './logins'
 import { readySince } from './ready-since'
 
-/** A server in the same pod listens this long after its start. */
+/** A server in the caller's own pod gets this long after its start to open its port. */
 const neighborStartTime = seconds(90)
 
 /** Undefined unless the latest call to an address failed for a reason that still holds. */
@@ -89,7 +89,7 @@ export function callVerdict(
   }
   const isLocal = host === 'localhost' || host === '127.0.0.1'
   const words = isLocal ? [`${port}`, host] : [service?.metadata.name ?? host]
-  // An address that no setting names came with the request, unless it is a database's default.
+  // If no setting names the address, it came with the request, unless it is a database client's default.
   const mention = mentionOf(context, container, words)
   const fields = call.isDatabase ? [[...path, 'env']] : commandFields(container)
   const hasSource = call.isDatabase || !call.isForRequest
@@ -109,7 +109,7 @@ export function callVerdict(
   }
   if (!service) {
     const { namespace = '' } = meanings[0] ?? {}
-    // A short word may be a top-level domain, and not a typo.
+    // In a host such as `shop.io`, a short second label may be a top-level domain, and not a misspelled namespace.
     const isNamespace = (name: string) =>
       editDistance(name, namespace) <= (namespace.length > 3 && !call.isForRequest ? 1 : 0)
     // A host on the internet may exist, although the simulator doesn't resolve it.

@@ -75,7 +75,7 @@ export function forbiddenFinding(
   }
 }
 
-/** Finds a binding that has the rule and serves no pod, or else one of the account that lacks it. */
+/** Finds a binding that allows the request but applies to no pod, or else the pod's role that lacks the rule. */
 function bindingMistake(
   context: DiagnosisContext,
   pod: Pod,

@@ -58,7 +58,7 @@ export function loginVerdict(
   return stuck({ type: 'loginRefused', container: spec.name, host, message, withNewline }, source)
 }
 
-/** Undefined unless the server's variable for an account is empty, or it has none for the client's user. */
+/** Blames the database's `env` if its user or password is empty, or if it doesn't create the client's user. */
 function serverMistake(
   context: DiagnosisContext,
   server: PodContainer,
@@ -71,7 +71,7 @@ function serverMistake(
   return lacksUser ? context.podSource(server.pod, [...server.path, 'env']) : undefined
 }
 
-/** A variable whose name goes on after `PASSWORD` isn't read, whatever its value is. */
+/** Blames a variable's value, or its name if a letter follows `PASSWORD`, because no client reads that name. */
 function clientSource(
   context: DiagnosisContext,
   container: PodContainer,

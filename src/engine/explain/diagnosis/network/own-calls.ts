@@ -132,7 +132,7 @@ function droppedFailure(
   return { target, source, policy, reason: `NetworkPolicy ${policy} has dropped it.` }
 }
 
-/** Explains a wrong name, port or login in the words that a server's call gets. */
+/** Explains a call's wrong host, port or login. It reuses the wording of `callVerdict`, and adds hints. */
 function addressFinding(
   context: DiagnosisContext,
   container: PodContainer,
@@ -141,7 +141,7 @@ function addressFinding(
   const { host, error, refusal, isSocket } = call
   const { cause, source } = callVerdict(context, container, call) ?? {}
   const isUnknownName = error === 'name' && !serviceAt(context, container.pod, host)
-  // Without its variable, a client takes its default, or the next argument, for the host.
+  // If the host's variable is unset, a client such as psql uses its default host, or takes the next argument for it.
   const isArgument =
     host === '' ||
     commandLineOf(container.spec)

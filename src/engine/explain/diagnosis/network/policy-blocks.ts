@@ -19,7 +19,7 @@ export interface Blocker {
   readonly source: Source
 }
 
-/** Beside a policy that denies everything, the one with rules was meant to allow the call. */
+/** Picks the policy to blame. It prefers one with rules, which was meant to allow the call, to a deny-all policy. */
 export function blockingPolicy(
   { objects }: DiagnosisContext,
   { direction, policies }: PolicyBlock,
@@ -28,14 +28,14 @@ export function blockingPolicy(
   return found.find(({ spec }) => spec?.[direction]?.length) ?? found[0]
 }
 
-/** Undefined unless a policy drops a pod's lookups. */
+/** Undefined unless a NetworkPolicy drops a pod's DNS lookups. */
 export function lookupBlocker(context: DiagnosisContext, from: Pod): Blocker | undefined {
   const service = dnsService(context) as Service | undefined
   const found = service && callBlocker(context, from, { service, port: dnsPort, protocol: 'UDP' })
   return found && { ...found, target: 'DNS' }
 }
 
-/** Undefined unless a policy drops a pod's calls to a port of a Service, or else to its first port. */
+/** Finds the NetworkPolicy that drops a pod's calls to a Service's port, by default its first. Undefined if none. */
 export function callBlocker(
   context: DiagnosisContext,
   from: Pod,
@@ -59,7 +59,7 @@ export function callBlocker(
   return { policy, target: service.metadata.name, source: fieldSource(policy, field) }
 }
 
-/** Returns a rule's ports or peers if they alone keep it from allowing a connection, or else all rules. */
+/** Returns the field to blame: a rule's ports or peers if they alone block the connection, or else all rules. */
 function wrongField(
   context: DiagnosisContext,
   policy: NetworkPolicy,
@@ -67,7 +67,7 @@ function wrongField(
 ): FieldPath {
   const { direction, port } = connection
   const rules = policy.spec[direction] ?? []
-  // Clearing the only field of a rule allows everything, which blames it only if there is no other rule.
+  // A rule without its only field allows everything, so that field is blamed only if the policy has no other rule.
   const isOnlyRule = rules.length === 1 && port !== dnsPort
   for (const field of ['ports', direction === 'ingress' ? 'from' : 'to']) {
     const index = rules.findIndex((rule) => {

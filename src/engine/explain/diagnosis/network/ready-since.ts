@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/object'
 import type { Micros } from '../../../sim/time'
 import type { DiagnosisContext } from '../context'
 
-/** Returns since when a Service has had its present spec, and a ready pod if it has one. */
+/** Returns the later of a Service's last change and the time at which the first of its ready pods became ready. */
 export function readySince(context: DiagnosisContext, service: KubeObject): Micros {
   const { objects } = context
   const since = objects

@@ -87,7 +87,7 @@ function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | un
   const source = fieldSource(ingress, ['spec', 'ingressClassName'], annotation)
   const hasAddress = !!ingress.status?.loadBalancer?.ingress?.length
   const controller = objects.get('Deployment', `${INGRESS_NAMESPACE}/ingress-nginx-controller`)
-  // ingress-nginx leaves the address of an Ingress that has lost its class.
+  // ingress-nginx doesn't clear the address of an Ingress that has lost its class, so an address proves nothing.
   const mayBeServed = hasAddress && !(controller && isForNginx(context, ingress))
   const servesAll = JSON.stringify(controller ?? '').includes('without-class')
   if (name === undefined && !mayBeServed && !servesAll) {

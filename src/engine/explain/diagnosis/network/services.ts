@@ -124,7 +124,7 @@ function portVerdict(
   return verdict && backends.some(serves) ? { ...verdict, isPartial: true } : verdict
 }
 
-/** A pod on a node without a route gets no replies from other nodes. Every pod calls DNS. */
+/** Finds callers on a node without a cloud route, which get no replies from other nodes. Every pod calls DNS. */
 function unroutedCallerVerdict(
   context: DiagnosisContext,
   service: Service,
@@ -218,7 +218,7 @@ function emptyVerdict(
   )
 }
 
-/** DNS is the Service kube-dns, except that it isn't `ok` without pods. */
+/** Returns the verdict of the Service kube-dns. Unlike other Services, it isn't `ok` when it is scaled to zero. */
 export function dnsVerdict(context: DiagnosisContext, service: KubeObject | undefined): Verdict {
   if (!context.isListed('Service', 'kube-system')) {
     return { state: 'unknown', cause: { type: 'hidden', kind: 'DNS pod' } }

@@ -1,4 +1,4 @@
-// Where a Service works only as far as a stand-in can show.
+// Remarks on Services that work in the simulator, but may fail with the real program in place of a stand-in.
 
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
@@ -13,10 +13,7 @@ import { standInOf } from '../workloads/remarks'
 import { workloadsOf } from '../workloads/workload-list'
 import { callersOf } from './policies'
 
-/**
- * Finds a `targetPort` that a stand-in opens only as a guess, beside a `containerPort` that no Service
- * uses. Either may be the wrong one.
- */
+/** Finds a `targetPort` that a stand-in opens only as a guess, while no Service uses the declared `containerPort`. */
 export function guessedPortRemark(
   context: DiagnosisContext,
   service: Service,
@@ -52,7 +49,7 @@ export function guessedPortRemark(
   )
 }
 
-/** Whether a Service is a database's that no setting names, beside a stand-in whose code may. */
+/** Whether a stand-in's real program may call a database's Service, although no setting names that Service. */
 export function mayHaveUnseenCalls(context: DiagnosisContext, service: Service): boolean {
   const isCandidate = (one: KubeObject) =>
     one.metadata.namespace === service.metadata.namespace && standInOf(context, one)

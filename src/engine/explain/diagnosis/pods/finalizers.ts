@@ -7,9 +7,9 @@ import type { DiagnosisContext } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { fieldSource, stuck } from '../verdict'
 
-/** A kubelet has removed a pod this long after its grace period, and an operator its finalizer. */
+/** The time that a kubelet gets to remove a pod after its grace period, and an operator to remove its finalizer. */
 const removalTime = seconds(15)
-/** Kubernetes' own controllers have cleaned up by then, even if that takes calls to a cloud. */
+/** The time that Kubernetes' own controllers get to remove a finalizer, which may take calls to a cloud. */
 const cleanupTime = minutes(3)
 
 /** Kubernetes removes these when other objects are gone, however long that takes. */
@@ -30,7 +30,7 @@ export function isOverdue(
   return context.now > Math.max(context.timeOf(deletionTimestamp), disturbedAt) + limit
 }
 
-/** Undefined unless an object is deleted, and the controller of a finalizer has had its time. */
+/** Undefined unless a deleted object still has a finalizer that its controller should have removed by now. */
 export function heldVerdict(context: DiagnosisContext, object: KubeObject): Verdict | undefined {
   const { name, finalizers = [] } = object.metadata
   const isLate = (finalizer: string) =>

@@ -18,13 +18,13 @@ import { hasOtherNode } from './node-fit'
 
 const unreachable: Taint = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }
 const outOfService = 'node.kubernetes.io/out-of-service'
-/** The node controller has queued a NotReady Node for its taint by then, unless it evicts nothing. */
+/** The node controller queues a NotReady Node for its taint within this time, unless it has stopped evicting. */
 const taintTime = seconds(20)
 
-/** A fate with its wait. Without a wait, the fate is final. */
+/** What becomes of a lost pod, and what that waits for. Without a wait, the pod stays as it is. */
 type Outcome = readonly [fate: Fate, wait?: WaitType, until?: Micros | undefined]
 
-/** `trouble` is the verdict of the pod's node. The caller adds up the figures of several pods. */
+/** Explains one pod on a failed node, whose verdict is `trouble`. `podsVerdict` adds up the counts of several pods. */
 export function lostPodVerdict(context: DiagnosisContext, pod: Pod, trouble: Verdict): Verdict {
   // The pod's machine is healthy, and some of its heartbeats still reach the slow control plane.
   if (trouble.cause?.type === 'slowControlPlane') return trouble

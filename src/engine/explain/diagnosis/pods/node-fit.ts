@@ -22,7 +22,7 @@ import { nodeTrouble } from '../machines/machines'
 const isStateTaint = ({ key }: Taint) =>
   /^node\.(cloudprovider\.)?kubernetes\.io\/|ClusterAutoscaler$/.test(key)
 
-/** Masters are tainted in every cluster, so their taint isn't the user's. */
+/** Whether the user has set a taint. That excludes taints for a Node's state, and the masters' usual taint. */
 export const isUsersTaint = (taint: Taint): boolean =>
   !isStateTaint(taint) && !taint.key.startsWith('node-role.')
 
@@ -91,7 +91,7 @@ function occupantsOf(context: DiagnosisContext, node: string) {
 /** All of a node's pods, those that aren't being deleted, or those of them that aren't a young Job's. */
 export type Occupants = keyof ReturnType<typeof occupantsOf>
 
-/** Returns what a node lacks for a pod, beside some of its pods. Undefined if it has room. */
+/** Returns what a node lacks for a pod, if the pods that `beside` selects stay on it. Undefined if it has room. */
 export function shortageOn(
   context: DiagnosisContext,
   node: Node,

@@ -33,7 +33,7 @@ import {
 } from './node-fit'
 import { readVerdict, type SchedulerFilter } from './scheduler-verdict'
 
-/** A scheduler that runs has answered by then. */
+/** A running scheduler binds or rejects a new pod within this time. */
 const scheduleTime = seconds(15)
 /** The cluster autoscaler's `--max-node-provision-time`. */
 const provisionTime = minutes(15)
@@ -118,7 +118,7 @@ function rejectionOf(context: DiagnosisContext, pod: Pod, message: string): Verd
   return shortageVerdict(context, pod, shortages) ?? quoted(portSource(context, pod))
 }
 
-/** A pod that a finalizer holds after its grace period isn't going to leave. */
+/** Returns the pods that are about to leave a node, but not those that a finalizer keeps past their grace period. */
 function stoppingOn(context: DiagnosisContext, { metadata }: Node): readonly Pod[] {
   const isLeaving = ({ metadata: { deletionTimestamp } }: Pod) =>
     context.timeOf(deletionTimestamp) + scheduleTime > context.now
@@ -233,7 +233,7 @@ function amountText(resource: string, thousandths: number): string {
   return `${Math.floor((10 * units) / 1024 ** power) / 10}${['', 'Ki', 'Mi', 'Gi', 'Ti'][power]}`
 }
 
-/** Undefined if the nodes lack only a host port. */
+/** Explains a pod for which no node has enough of a resource. Undefined if a node lacks a free host port instead. */
 function shortageVerdict(
   context: DiagnosisContext,
   pod: Pod,

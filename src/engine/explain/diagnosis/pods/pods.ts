@@ -1,5 +1,3 @@
-// The verdict of one pod.
-
 import type { Pod } from '../../../api/generated/core-v1'
 import { hasCondition, isReady } from '../../../api/machinery/conditions'
 import { keyOf } from '../../../api/object'
@@ -29,7 +27,7 @@ import { creationVerdict, referenceVerdict, setUpVerdict, startWait } from './st
 
 export interface PodFinding {
   readonly pod: Pod
-  /** How the pod counts. A ready pod can still be `stuck`, if it keeps being killed. */
+  /** Which of its workload's counts includes the pod. A ready pod can still be `stuck`, if it keeps being killed. */
   readonly standing: 'ready' | 'starting' | 'lost'
   readonly verdict: Verdict
 }
@@ -40,7 +38,7 @@ export function examinePod(context: DiagnosisContext, pod: Pod): PodFinding {
   const runs = isReady(pod) && (context.machinery?.runs(pod) ?? true)
   const isSound = runs && !trouble && !pod.metadata.deletionTimestamp
   const hasRestarted = pod.status?.containerStatuses?.some(({ restartCount }) => restartCount > 0)
-  // Nearly all pods of a large cluster end here.
+  // This is the fast path, which nearly all pods of a large cluster take.
   if (isSound && !hasRestarted) return { pod, standing: 'ready', verdict: ok }
   return context.once(examineClosely, pod)
 }

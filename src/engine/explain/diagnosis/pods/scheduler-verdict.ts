@@ -96,7 +96,7 @@ export function readVerdict(message: string): SchedulerVerdict {
   return { summary, filters: found.map(({ filter }) => filter), clause }
 }
 
-/** Words a reason that holds for every node. Undefined if there is none. */
+/** Returns in plain words a reason that applies to every node, such as a missing claim. Undefined if there is none. */
 function podClause(message: string): string | undefined {
   const [, claim, state] =
     /persistentvolumeclaim "([^"]+)" (not found|is being deleted)/.exec(message) ?? []

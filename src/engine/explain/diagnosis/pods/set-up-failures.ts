@@ -8,9 +8,9 @@ import type { DiagnosisContext } from '../context'
 const failureReasons = /^Failed(Mount|MapVolume|CreatePodSandBox|PrepareDynamicResources)$/
 /** The kubelet retries a mount at least this often. */
 const mountRetryMax = minutes(2) + seconds(10)
-/** A first failure often passes, as when a volume's plugin has yet to register. */
+/** A set-up failure counts as temporary for this long, as when a volume's plugin has yet to register. */
 export const setUpTime: Micros = seconds(30)
-/** What the layers between the kubelet and the cause put before it. It has the sandbox's ID. */
+/** Matches the text that the kubelet and the runtime put around an error, which includes the sandbox's ID. */
 const wrappers =
   /^\(combined from similar events\): |Failed to create pod sandbox: .*(?:"[\da-f]{64}"|container process|desc =):? |: unknown$/g
 

@@ -213,7 +213,7 @@ export function volumeVerdict(context: DiagnosisContext, pod: Pod): Verdict | un
   const objects = context.once(storageObjectsOf)
   const claims = claimKeysOf(pod).flatMap((key) => objects.claim(key) ?? [])
   if (claims.length === 0 || !canRead(context)) return undefined
-  // Such a claim waits for this pod's node, unless no volume can be had on any node.
+  // A WaitForFirstConsumer claim waits for its pod, and not the reverse, unless no node can get a volume for it.
   const isBehindPod = (claim: Claim) =>
     waitsForConsumer(claim, objects) &&
     !pod.spec.nodeName &&

@@ -1,4 +1,4 @@
-// The pods that hold a deleted claim, and the claim that holds another's volume.
+// Finds the pods that keep a deleted claim from going away, and the claim that has taken another claim's volume.
 
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
@@ -9,7 +9,7 @@ import type { DiagnosisContext } from '../context'
 import { isOverdue } from '../pods/finalizers'
 import { fieldSource, stuck } from '../verdict'
 
-/** Undefined unless a pod that isn't about to go keeps a deleted claim. One that has ended does too. */
+/** Finds the pods that keep a deleted claim. Finished pods count, and pods that are about to be removed don't. */
 export function inUseVerdict(
   context: DiagnosisContext,
   claim: PersistentVolumeClaim,

@@ -27,7 +27,7 @@ const isPersistent = (volume: Volume) =>
 
 /** Finds a database whose pod has a persistent volume, but whose data directory isn't on one. */
 export function dataRemark(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  // A pod that ends has a database's image for its tools, as for a backup.
+  // A pod that runs to completion uses a database's image only for its tools, as for a backup.
   if (pod.spec.restartPolicy !== 'Always' || !pod.spec.volumes?.some(isPersistent)) return undefined
   const server = findServer(pod.spec.containers)
   if (!server) return undefined
@@ -45,7 +45,7 @@ export function dataRemark(context: DiagnosisContext, pod: Pod): Verdict | undef
   const suspects = lasting.filter(({ name, at }) =>
     hidden ? at === hidden : !otherPurpose.test(`${name} ${at}`),
   )
-  // A setting that the table of products lacks may move the data to the mount.
+  // If a setting mentions the mount, it may move the data there in a way that `locateData` doesn't know.
   const words = settingsText(configured).split(/[\s="':;]+/)
   if (!hidden && suspects.some(({ at }) => words.some((word) => isWithin(word, at))))
     return undefined
@@ -74,7 +74,7 @@ export function deniedVolume(
   const needsOwner = line.includes('could not change permissions')
   if (exitCode === notExecutableCode || !(needsOwner || deniedAccess.test(line))) return undefined
   const [, directory = spec.workingDir] = /.*\bcd ([^\s;&]+)/s.exec(commandLineOf(spec)) ?? []
-  // A path at the line's start is the program's own.
+  // A path at the start of the line is the program that logs the error, and not the denied file.
   const subject = line.match(/(?<=[\s'"‘])\/[^\s'"’:]+/g)?.at(-1) ?? directory ?? ''
   const { volume } = mountsOf(pod.spec, spec).find(({ at }) => isWithin(subject, at)) ?? {}
   if (!volume || !isPersistent(volume)) return undefined

@@ -16,7 +16,7 @@ import { controlPlaneOf } from '../machines/control-plane'
 import { fieldSource, ok, stuck, waiting } from '../verdict'
 import { controllerWait } from './workloads'
 
-/** metrics-server has registered and measured a new pod by then. */
+/** metrics-server registers its API and measures a new pod within this time. */
 const measureTime = minutes(3)
 
 const scalableKinds = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']

@@ -1,4 +1,4 @@
-// A rollout in which the old pods take the place that a new pod needs, and none may stop first.
+// Finds a rollout that is stuck because old pods use the room or quota that a new pod needs, and none may stop first.
 
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { Node, Pod, ResourceQuota } from '../../../api/generated/core-v1'
@@ -15,7 +15,7 @@ import { stateTaint, suitableNodes } from '../pods/node-fit'
 import { fieldSource } from '../verdict'
 import { boundOf, exceededQuota } from './refusals'
 
-/** Blames the strategy instead of a new pod's symptom, if the rollout would end with another one. */
+/** Blames `maxUnavailable` instead of a new pod, if the rollout could finish by stopping an old pod first. */
 export function unlessBlockedByOldPods(
   context: DiagnosisContext,
   verdict: Verdict,
@@ -43,7 +43,7 @@ export function unlessBlockedByOldPods(
 
 const milli = (amount: string | number = 0): number => quantityMilliValue(mustQuantity(amount))
 
-/** Undefined unless the quota has room for the first and for the last new pod in an old one's place. */
+/** Undefined unless the quota would admit every new pod, from the first to the last, if an old pod stopped first. */
 function quotaObstacle(
   { objects }: DiagnosisContext,
   message: string,
@@ -65,7 +65,7 @@ function quotaObstacle(
   return fits ? 'quota' : undefined
 }
 
-/** Undefined unless a new pod fits in each old one's place, as the first to be replaced and as the last. */
+/** Returns how the old pods keep a new pod off their nodes. Undefined unless replacing each in place would work. */
 function nodeObstacle(
   context: DiagnosisContext,
   pod: Pod,
@@ -121,7 +121,7 @@ function obstacleOn(
   return isRepelled ? 'antiAffinity' : undefined
 }
 
-/** Returns the topology keys of a pod's anti-affinity to another. A term with namespaces counts for all. */
+/** Returns the topology keys of a pod's anti-affinity to another. A term that selects namespaces matches them all. */
 function repellingKeys({ metadata, spec }: Pod, other: Pod): readonly string[] {
   const isNear = metadata.namespace === other.metadata.namespace
   return (spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [])

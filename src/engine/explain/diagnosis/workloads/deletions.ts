@@ -44,8 +44,8 @@ export function deletionVerdict(
 }
 
 /**
- * Returns an entry's verdict, unless a finalizer holds its object. A Service or a claim works
- * until it is gone, so the entries that need it don't inherit this.
+ * Replaces an entry's verdict if a finalizer keeps its object from being deleted. A Service or a claim works until it
+ * is gone, so the entries that depend on it don't inherit the replacement.
  */
 export function unlessHeld(
   context: DiagnosisContext,

@@ -26,8 +26,8 @@ import { standInWarnings } from './stand-in-warnings'
 import { workloadsOf } from './workload-list'
 
 /**
- * The lists of objects with which each workload had no warning. A search takes about a millisecond.
- * Warnings aren't cached, because they depend on other workloads too.
+ * For each workload without warnings, caches the lists of objects that it was checked against. A check takes about a
+ * millisecond. Warnings aren't cached, because they depend on other workloads too.
  */
 const soundCache = new WeakMap<KubeObject, readonly unknown[]>()
 
@@ -87,7 +87,7 @@ function localWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] 
   )
 }
 
-/** A stand-in fails on such a host at once, but a known web app only with its first request. */
+/** Warns of a known web app whose database Service is missing. Unlike a stand-in, it fails only on a request. */
 function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
   const container = podContainers(pod).find(({ spec }) => callsDatabase(spec))
   const { cause, source } = (container && brokenCallVerdict(context, container)) ?? {}
@@ -95,7 +95,7 @@ function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | unde
   return remark({ type: 'missingHost', workload: pod.metadata.name, host: cause.name }, source)
 }
 
-/** Without variables, the official image starts, and shows only a form that asks for a database. */
+/** Warns of a web app such as WordPress without database variables. It starts, but shows only a setup form. */
 function unsetHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
   const container = podContainers(pod).find(({ spec, isInit }) => !isInit && callsDatabase(spec))
   const app = container && runningWebImageOf(container.spec)
@@ -114,7 +114,7 @@ function unsetHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefi
   )
 }
 
-/** Finds the names in a stand-in's variables that no Service has, and that fail no request. */
+/** Finds hosts in a stand-in's variables that match no Service, if the calls to them are optional. */
 function optionalHostWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] {
   const { objects, machinery } = context
   if (!machinery?.makesCalls) return []
@@ -136,7 +136,7 @@ function optionalHostWarnings(context: DiagnosisContext, pod: Pod): readonly Ver
 const mayBeMended = (context: DiagnosisContext, warning: Verdict) =>
   unlessApplying(context, { ...warning, state: 'stuck' }).state === 'waiting'
 
-/** Whether `localhost` is in a key that is also read by a client that may have a database in its pod. */
+/** Whether a `localhost` in a ConfigMap or Secret may be right for another client, whose pod may have a database. */
 function isRightElsewhere(context: DiagnosisContext, { cause, source }: Verdict): boolean {
   if (cause?.type !== 'localDatabase' || source?.type !== 'object') return false
   const { kind, namespace, name } = source.object

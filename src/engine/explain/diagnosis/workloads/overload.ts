@@ -9,9 +9,9 @@ import { resourceFields } from '../containers/containers'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, remark, stuck } from '../verdict'
 
-/** Chance gives a pod that keeps up a shorter queue than this. */
+/** A queue that is shorter than this can form by chance, even in a pod that keeps up with its requests. */
 const queueTimeMin = seconds(1)
-/** Fewer than half of a workload's pods overload it only with such a queue. */
+/** If fewer than half of a workload's pods have a queue, it is overloaded only if one queue is this long. */
 const longQueueTime = seconds(3)
 
 /** `pods` are the workload's ready pods. Undefined if they keep up. */

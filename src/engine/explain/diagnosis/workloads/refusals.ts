@@ -32,7 +32,7 @@ interface Refused extends WorkloadRefusal {
   readonly spec: PodSpec
 }
 
-/** Returns a verdict for its own message, `gone` if that no longer holds, and otherwise undefined. */
+/** Explains one type of refusal. Returns `gone` if its reason no longer applies, and undefined for other types. */
 type Rule = (context: DiagnosisContext, refused: Refused) => Verdict | 'gone' | undefined
 
 const missingReferences = [
@@ -180,7 +180,7 @@ const podSecurityRule: Rule = (context, { workload, message, namespace = '', spe
   return stuck({ type: 'podSecurity', level, violation }, context.podSource(workload, ...fields))
 }
 
-/** A webhook's server has its certificate, and has got a retry, this long after it became ready. */
+/** The time after a webhook becomes ready in which it gets its certificate, and the refused controller retries. */
 const webhookStartTime = seconds(30)
 
 /** A webhook that is still starting refuses pods only for a while. */

@@ -1,4 +1,4 @@
-// What is worth knowing about a workload that has all its pods.
+// Finds problems of a workload that has all its pods, such as a liveness probe that has begun to fail.
 
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'

@@ -14,7 +14,6 @@ import { overloadVerdict } from './overload'
 import { livenessRemark, podNamesRemark, rootPasswordRemark } from './remarks'
 import { hiddenPageRemark, probePathRemark } from './stand-in-warnings'
 
-/** Returns what is wrong with a workload that has all its pods. Undefined if nothing is. */
 export function servingVerdict(
   context: DiagnosisContext,
   workload: KubeObject,

@@ -7,7 +7,7 @@ import type { DiagnosisContext } from '../context'
 import { fieldSource, stuck } from '../verdict'
 import { controllerWait } from './workloads'
 
-/** The controller finds slices by their label. If one that it wrote is missing, it waits for its cache. */
+/** Finds an EndpointSlice that has lost its service-name label, so that the controller waits for it in vain. */
 export function sliceWait(context: DiagnosisContext, service: Service): Verdict {
   const { objects } = context
   const wait = controllerWait(context, { kind: 'EndpointSlice' })

@@ -12,7 +12,7 @@ import { controlPlaneOf } from '../machines/control-plane'
 import { slowAmong } from '../machines/slow-machines'
 import { stuck } from '../verdict'
 
-/** A controller has acted on a change by then, unless it is in a back-off. */
+/** A controller acts on a change within this time, unless it is in a back-off. */
 const reactionTime = minutes(1)
 /** A kubelet, the scheduler and a provisioner try again at least every five minutes. */
 const retryTime = minutes(6)
@@ -27,10 +27,10 @@ const limitedCauses: readonly Cause['type'][] = [
   'binding',
 ]
 
-/** Controllers keep writing these kinds, which repairs no other workload. */
+/** Controllers write these kinds all the time, and a write for one workload can't end another workload's wait. */
 const busyKinds = [...WORKLOAD_TYPES, 'EndpointSlice', 'Endpoints', 'HorizontalPodAutoscaler']
 
-/** Turns a wait into `stuck` if nothing that could end it has been written for longer than a retry. */
+/** Turns `waiting` into `stuck` if the cluster has had no relevant write for longer than any retry takes. */
 export function unlessStalled(
   context: DiagnosisContext,
   object: KubeObject,

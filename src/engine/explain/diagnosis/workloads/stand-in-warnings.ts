@@ -21,7 +21,7 @@ const probeKinds = ['startup', 'liveness', 'readiness'] as const
 /** Matches the programs that hand their arguments to a shell, and scripts, which may. */
 const mayRunShell = /(sh|watch|su|eval|entrypoint|parallel)$/
 
-/** Finds an operator in a command that no shell reads, and a newline at the end of a password. */
+/** Finds a shell operator such as `&&` in a command that no shell runs, and a newline at the end of a password. */
 export function standInWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] {
   return podContainers(pod)
     .filter(({ spec }) => isStandIn(spec))
@@ -77,7 +77,7 @@ export function probePathRemark(
   return undefined
 }
 
-/** Some frameworks ignore a path's case and its last slash, or redirect, which a probe accepts. */
+/** Ignores a path's case and final slash, because some frameworks do too, or redirect, which a probe accepts. */
 function mayServe(routes: readonly string[], path: string): boolean {
   const normalize = (text: string) =>
     `/${text
@@ -90,7 +90,7 @@ function mayServe(routes: readonly string[], path: string): boolean {
   return builtInPath.test(asked) || routes.some((route) => normalize(route) === asked)
 }
 
-/** Finds a volume over the start page or a PHP script of the user's own image, which nothing else fills. */
+/** Finds a volume that hides the start page or a PHP script of the user's image, in a pod with one container. */
 export function hiddenPageRemark(
   context: DiagnosisContext,
   pod: Pod | undefined,

@@ -3,8 +3,8 @@ import { WORKLOAD_TYPES } from '../../references/pod-template'
 import type { DiagnosisContext } from '../context'
 
 /**
- * Returns the workloads of all namespaces that aren't part of another. A pod whose controller is a
- * custom resource stands for itself, and one whose built-in controller is gone is only stopping.
+ * Returns the workloads of all namespaces that aren't part of another. A pod whose controller is a custom resource
+ * counts as a workload. A pod whose built-in controller is gone doesn't, because it is only stopping.
  */
 export function workloadsOf({ objects }: DiagnosisContext): readonly KubeObject[] {
   const isTopmost = (object: KubeObject) => {

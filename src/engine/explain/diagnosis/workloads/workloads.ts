@@ -29,7 +29,7 @@ export type WorkloadVerdict = Verdict & { readonly counts: Counts }
 
 type Workload = Deployment & StatefulSet & DaemonSet
 
-/** A controller has tried to create the pods of a new spec by then. */
+/** A controller tries to create the pods of a new spec within this time. */
 const syncTime = seconds(5)
 const revisionOf = (object: KubeObject | undefined) =>
   object?.metadata.annotations?.['deployment.kubernetes.io/revision']
@@ -54,7 +54,7 @@ const outlastsFaults = ({ state, source, cause }: Verdict) =>
   state === 'stuck' &&
   (source ? source.type === 'object' && source.object.kind !== 'Node' : cause?.type === 'crashes')
 
-/** Returns the most serious of the pods' verdicts. One for lost pods counts all with the same fate. */
+/** Returns the most serious of the pods' verdicts. If that is about a lost pod, it counts all with the same fate. */
 export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Verdict | undefined {
   const verdicts = findings.map((one) => one.verdict)
   const verdict = worst(verdicts.filter(outlastsFaults)) ?? worst(verdicts)
@@ -141,18 +141,18 @@ export function creationVerdict(
   )
 }
 
-/** Whether a refusal was that of a StatefulSet's pod which a lower count has given up since. */
+/** Whether a refusal is about a StatefulSet's pod that is no longer wanted, because the set was scaled down. */
 function isUnwanted(message: string, creator: KubeObject): boolean {
   const [, ordinal] = /Pod \S+-(\d+) in StatefulSet/.exec(message) ?? []
   const { replicas = 1, ordinals } = (creator as Workload).spec
   return Number(ordinal) >= replicas + (ordinals?.start ?? 0)
 }
 
-/** The part of a workload's update that its controller decides. */
+/** The state of a workload's rollout: which object creates new pods, and which pods are going to be replaced. */
 interface Update {
   /** The object that creates new pods: the workload, or its newest ReplicaSet if it has one. */
   readonly creator: KubeObject
-  /** Whether the controller is going to replace a pod for its template. */
+  /** Whether the controller is going to replace a pod because it has an earlier template. */
   isOld(pod: Pod): boolean
 }
 
@@ -211,7 +211,7 @@ interface Progress {
   readonly workload: Workload
   readonly wanted: number
   readonly pods: readonly Pod[]
-  /** Those of the active pods. */
+  /** The findings for the active pods. */
   readonly findings: readonly PodFinding[]
   readonly old: readonly PodFinding[]
   readonly update: Update
@@ -229,11 +229,11 @@ function progressVerdict(context: DiagnosisContext, progress: Progress): Verdict
     controllerWait(context, sets[0] && setSize !== findings.length ? sets[0] : workload)
   const latest = old.length > 0 ? findings.filter((one) => !old.includes(one)) : findings
   const isShrinking = latest.length > wanted && kind !== 'DaemonSet' && !spec.paused
-  // A StatefulSet waits for each pod, whatever it is going to do with it.
+  // With OrderedReady, a StatefulSet waits for each pod, even for one that it is going to replace or delete.
   const isInOrder = kind === 'StatefulSet' && spec.podManagementPolicy !== 'Parallel'
   if (isShrinking && kind !== 'StatefulSet') return next
   const isShort = latest.length < wanted
-  // A DaemonSet stops wanting a pod on a NotReady Node, which makes that pod no less lost.
+  // A DaemonSet no longer counts a NotReady Node as desired, but its pod there must still be reported as lost.
   const leaving = blockingPods(context, progress).filter(
     ({ standing }) => isShort || isShrinking || (kind === 'DaemonSet' && standing === 'lost'),
   )
@@ -256,7 +256,7 @@ function progressVerdict(context: DiagnosisContext, progress: Progress): Verdict
   return unlessBlockedByOldPods(context, verdict, rollout)
 }
 
-/** A StatefulSet doesn't replace a broken pod of an earlier template, although its fields are fixed. */
+/** Blames a broken pod of an earlier template, which a StatefulSet doesn't replace even after the template is fixed. */
 function asOldPod(finding: PodFinding): PodFinding {
   const { pod, standing, verdict } = finding
   if (standing !== 'starting' || verdict.state !== 'stuck' || verdict.via) return finding
