@@ -39,7 +39,7 @@ export type TextWriteResult = Written | { readonly advice: string } | undefined
 /** A plan as the cluster would accept it, or else the API server's reason for refusing it. */
 export type TriedPlan = { readonly plan: Plan } | { readonly refusal: string }
 
-/** Replaces as many lines as it has, from the 1-based `line` on. One of them may hold a line break. */
+/** Replaces `lines.length` lines of the text, from the 1-based `line` on. A new line may contain a line break. */
 export interface LineEdit {
   readonly line: number
   readonly lines: readonly string[]
@@ -52,11 +52,11 @@ export interface LineEdit {
 /** A YAML document that is broken, or has repairs or suggestions. */
 export interface ReviewedDocument {
   readonly lines: { readonly first: number; readonly last: number }
-  /** Whether it has a syntax error or a slip in its structure, so that what it defines is unknown. */
+  /** Whether the document has a syntax error or misplaced fields, so that the object that it defines is unknown. */
   readonly isBroken: boolean
-  /** The alternatives for its first slip, which mean different things. The likeliest is first. */
+  /** Alternative fixes for the document's first mistake, each with a different meaning. The likeliest is first. */
   readonly repairs: readonly LineEdit[]
-  /** Whether the API server would refuse it for that slip, and it has no other fault. */
+  /** Whether the API server would refuse the document, and the first of `repairs` leaves no other mistake in it. */
   readonly explainsRefusal: boolean
   readonly suggestions: readonly LineEdit[]
 }
@@ -65,7 +65,7 @@ export interface ReviewedDocument {
 export type ManifestQuery =
   | { readonly type: 'parse' | 'format'; readonly text: string }
   | { readonly type: 'notes'; readonly text: string; readonly hasProvider: boolean }
-  /** Only a worker's first review has the schema. */
+  /** `schema` is sent only with the first `review` query to each worker. */
   | { readonly type: 'review'; readonly text: string; readonly schema: SchemaData | undefined }
   | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
   | { readonly type: 'try'; readonly app: App; readonly plan: Plan }

@@ -1,11 +1,11 @@
-// What an addition gets and returns. It reads objects and returns edits, and never sees text.
+// The input and output of an addition: an entry of the editor's Add menu, which reads objects and returns edits.
 import type { KubeObject } from '#engine/api/object'
 
 export type PlanPath = readonly (string | number)[]
 
 /** What the additions know of the user's app. No object has been validated or defaulted. */
 export interface App {
-  /** The objects of the file that gets the lines, in its order. Each has its namespace, if it needs one. */
+  /** The objects of the file being edited, in order. `metadata.namespace` is filled in on the namespaced ones. */
   readonly file: readonly KubeObject[]
   /** The objects of the other open files. */
   readonly otherFiles: readonly KubeObject[]
@@ -24,7 +24,7 @@ export interface FieldEdit {
   readonly value: unknown
 }
 
-/** A field. `object` is an index into the file's objects, followed by the plan's new ones. */
+/** The address of a field. `object` is an index into the file's objects, followed by the plan's new objects. */
 export interface FieldPlace {
   readonly object: number
   readonly path: PlanPath
@@ -32,7 +32,7 @@ export interface FieldPlace {
 
 /** A value that the user may want to change. */
 export interface TabStop {
-  /** Scalars with one value, which have to agree. */
+  /** The fields that share this value and change together, such as a Deployment's name and its `app` label. */
   readonly places: readonly FieldPlace[]
   /** Whether it is a placeholder for what only the user knows, such as the name of an image. */
   readonly isUnknown?: boolean
@@ -46,9 +46,9 @@ export interface Plan {
   readonly objects: readonly KubeObject[]
   /** The index of the object that the new ones follow. Undefined for the end of the file, and -1 for its start. */
   readonly after?: number | undefined
-  /** A few words on why a block is there. */
+  /** Short explanations that the editor shows with the new fields, such as `How many pods run`. */
   readonly notes: readonly (FieldPlace & { readonly text: string })[]
-  /** In the order in which Tab visits them. The unknown ones come first. */
+  /** The values that the user may edit, in the order in which Tab visits them. Placeholders come first. */
   readonly tabStops: readonly TabStop[]
   /** What was added, for the notice: `a disk to db`. */
   readonly summary: string
@@ -60,7 +60,7 @@ export interface Plan {
 export interface Offer {
   /** The addition's id, such as `disk`. Tools rely on it. */
   readonly id: string
-  /** Tells the offers of one addition apart, such as the workload that a connection leads to. */
+  /** Distinguishes several offers with one `id`. For a connection, it is the name of the workload to call. */
   readonly variant?: string | undefined
   /** The everyday words: `A disk`, `A connection to db`. */
   readonly label: string
@@ -75,7 +75,7 @@ export interface Offer {
   plan(): Plan
 }
 
-/** An object that stands alone, for where there is nothing to add it to, or no help is allowed. */
+/** A starter object of one kind, which the editor's completion inserts without reading the rest of the app. */
 export interface Skeleton extends Pick<Plan, 'objects' | 'tabStops'> {
   /** The kind, and then its short names. */
   readonly kindNames: readonly string[]

@@ -13,7 +13,7 @@ import type { Metadata } from './builders'
 import { firstFree, tabStop } from './draft'
 import { type FileWorkload, workloadOf } from './workload'
 
-/** Leaves room for a number, and for what a CronJob or a StatefulSet appends. */
+/** The longest generated name. It leaves room for `-2`, and for the suffix that a CronJob or StatefulSet appends. */
 const nameLengthMax = 48
 
 /** A call that a workload's configuration names. `port` is undefined if nothing gives one. */

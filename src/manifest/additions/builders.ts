@@ -1,4 +1,4 @@
-// The objects that more than one of the additions, the skeletons and What if?'s fixes write.
+// Builds the Kubernetes objects that the Add menu, the editor's completion and the fixes of What if? share.
 import { type Editable, type EditableText, noted, tabStop } from './draft'
 
 export interface Metadata {
@@ -21,7 +21,7 @@ export const pod = (metadata: Metadata, spec: object) =>
 const template = ({ name }: Metadata, spec: object) =>
   noted('Each pod is made from this', { metadata: { labels: { app: name } }, spec })
 
-/** `fields` come first in its spec. */
+/** Builds a workload with a selector and a pod template. Other `fields`, such as `replicas`, come first in its spec. */
 export function controller(
   kind: 'Deployment' | 'StatefulSet' | 'DaemonSet',
   metadata: Metadata,

@@ -1,4 +1,4 @@
-// A plan as an addition writes it: its tab stops and notes stand among its values, so it spells no path to them.
+// An addition wraps values in `tabStop` and `noted` inside its objects. `planOf` unwraps them and records their paths.
 import type { KubeObject } from '#engine/api/object'
 import { isPlainObject } from '#engine/std/plain-object'
 import type { FieldEdit, FieldPlace, Offer, Plan, PlanPath, TabStop } from './addition'
@@ -32,7 +32,7 @@ export const unknown = <T extends string | number>(value: T) => new Editable(val
 /** Gives a value a note, of at most eight words. */
 export const noted = (text: string, value: unknown): object => new Noted(text, value)
 
-/** Its values may hold tab stops and notes. Undefined fields of a map are left out. */
+/** A `Plan` whose values may still be wrapped in `tabStop` or `noted`. Fields that are undefined are left out. */
 export interface DraftObject extends Pick<Plan, 'after' | 'summary'> {
   readonly fields?: Plan['fields']
   readonly objects?: readonly object[]

@@ -8,7 +8,7 @@ import { workloadOf } from './workload'
 const defaultAnnotation = 'ingressclass.kubernetes.io/is-default-class'
 const productLabel = 'app.kubernetes.io/name'
 
-/** If the cluster has no class, it is that of the controller that the page offers to install. */
+/** Returns the default IngressClass, or else the first. Without any it is `nginx`, which the page offers to install. */
 export function defaultIngressClass(appIndex: AppIndex): string {
   const classes = appIndex.all('IngressClass')
   const usual = classes.find(({ metadata }) => metadata.annotations?.[defaultAnnotation] === 'true')
@@ -16,8 +16,8 @@ export function defaultIngressClass(appIndex: AppIndex): string {
 }
 
 /**
- * Returns the pods that have the same product label as the Ingress's class, as the charts of the common
- * controllers write it. Undefined if there are none, such as for a cloud's own load balancer.
+ * Finds the controller's pods by the `app.kubernetes.io/name` label that common Helm charts put on both the pods and
+ * the IngressClass. Undefined if no pods match, such as for a cloud's own load balancer.
  */
 export function ingressControllerOf(appIndex: AppIndex, { spec }: Ingress): PolicyPeer | undefined {
   const name = 'the ingress controller'

@@ -79,10 +79,10 @@ function entriesFor(appIndex: AppIndex, target: number | undefined): readonly Ad
 export const hasOffers = (object: KubeObject): boolean =>
   ['Service', 'Namespace'].includes(typeOf(object)) || workloadOf(object) !== undefined
 
-/** By app, so that a menu reads the file once and not once for each object. */
+/** Caches each app's index, so that building a menu reads the file once, and not once for each object. */
 const appIndexCache = new WeakMap<App, AppIndex>()
 
-/** Whether the file has an object again further down, where it replaces this one at Apply. */
+/** Whether a later object in the file has the same type and name, and so overwrites this object at Apply. */
 function isReplaced({ file }: App, index: number): boolean {
   const [first, ...later] = file.slice(index).map((object) => `${typeOf(object)} ${keyOf(object)}`)
   return later.some((id) => id === first)

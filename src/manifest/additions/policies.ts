@@ -33,7 +33,7 @@ export function peerItem({ namespace, selector }: PolicyPeer, home: string): Net
 const portOfPods = ({ spec }: PolicyPeer, port: ServicePort): number | undefined =>
   targetPortOf({ spec: spec ?? { containers: [] } } as Pod, port)
 
-/** Returns where calls to a Service's port arrive, or without a port those to any of its ports. */
+/** Returns the workloads and target ports that a call to a Service reaches. Without `port`, all its ports count. */
 export function connectionsThrough(
   appIndex: AppIndex,
   service: Service,
@@ -68,7 +68,7 @@ export function evaluate(appIndex: AppIndex, connection: PlannedConnection, dire
     direction,
     {
       subject,
-      // A pod's address isn't known before it runs. Only a block of all addresses has this one.
+      // A pod's IP isn't known before it runs. In practice, only an `ipBlock` of 0.0.0.0/0 matches this dummy.
       peer: { ip: '0.0.0.1', ...(other && { pod: other }) },
       destination: { port, protocol, resolveNamedPort },
     },
@@ -80,6 +80,6 @@ export function evaluate(appIndex: AppIndex, connection: PlannedConnection, dire
   }
 }
 
-/** Whether a policy is meant for some pods. A new rule in any other would open all pods of its namespace. */
+/** Whether a policy's `podSelector` has `matchLabels`. Without them, a new rule could open the whole namespace. */
 export const selectsByLabel = ({ spec }: NetworkPolicy): boolean =>
   Object.keys(spec?.podSelector?.matchLabels ?? {}).length > 0

@@ -1,4 +1,4 @@
-// One plain object of each common kind, which knows nothing of the app.
+// A starter object of each common kind, for the editor's completion. None depends on the user's other objects.
 import type { Skeleton } from './addition'
 import * as build from './builders'
 import { type Editable, planOf, tabStop } from './draft'

@@ -20,7 +20,7 @@ export interface FileWorkload {
   readonly kind: string
   readonly name: string
   readonly namespace: string
-  /** That of its pods. */
+  /** The metadata of the pod template. */
   readonly metadata: Caller['metadata']
   readonly labels: Labels
   /** The labels that tell its pods from others. Empty if they have none. */
@@ -28,7 +28,7 @@ export interface FileWorkload {
   readonly spec: PodSpec
   readonly templatePath: PlanPath
   readonly specPath: PlanPath
-  /** The database, or else the first container with a port, or else the first. */
+  /** The main container: a database server, or else the first container with a port, or else the first container. */
   readonly main: Container
   readonly mainPath: PlanPath
   /** Undefined unless it is a database, a broker or a cache. */
@@ -69,7 +69,7 @@ export function workloadOf(object: KubeObject, index?: number): FileWorkload | u
   }
 }
 
-/** Undefined also if the container only sleeps, because then nothing listens on its ports. */
+/** Returns the first TCP `containerPort`. Undefined if there is none, or if the container only sleeps. */
 function declaredPort(container: Container): number | undefined {
   if (onlySleeps(container)) return undefined
   const { ports = [] } = container

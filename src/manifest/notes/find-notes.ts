@@ -22,9 +22,7 @@ const NOTES_MAX = 500
 
 type Path = readonly (string | number)[]
 
-/**
- * Finds the fields of a manifest that aren't simulated, have curly quotes or are repeated, in line order.
- */
+/** Finds the fields of a manifest that aren't simulated, have curly quotes or are repeated, in line order. */
 export function findNotes(manifest: Manifest, hasProvider = false): readonly Note[] {
   const notes: Note[] = []
   const values = manifest.documents.map(({ value }) => value)

@@ -13,8 +13,8 @@ const claimFeatures = (spec: string) =>
   deviceFeatures(`${spec}.devices.requests.exactly`, ['adminAccess', 'capacity'])
 
 /**
- * The rows of each kind. `kind` marks a kind that no component acts on, and the rows of Service
- * apply only without a provider. A test checks the rows against the engine's source.
+ * The unsimulated fields of each kind. The path `kind` means that no component acts on the kind at all. Service's
+ * fields apply only without a cloud provider. A test checks this table against the engine's source.
  */
 export const notSimulated: ReadonlyMap<string, readonly UnsimulatedFields[]> = new Map(
   Object.entries({

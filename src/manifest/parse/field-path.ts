@@ -71,9 +71,7 @@ export const isImmutableError = (message: string): boolean =>
 
 const MISMATCH = /cannot unmarshal (\w+)(?: (\S+))? into Go struct field \w+\.([\w.[\]]+) of type/
 
-/**
- * Locates a value of the wrong type. Go's JSON decoder names the field, but without list indexes.
- */
+/** Locates a value of the wrong type. Go's JSON decoder names the field, but without list indexes. */
 function typeProblem(message: string, object: object | undefined): FieldProblem | undefined {
   if (message.includes('quantities must match')) {
     return { path: findInvalidQuantity(object) ?? [], message }

@@ -16,7 +16,7 @@ interface KeyError {
   readonly key: Node
 }
 
-/** Finds the first Helm template expression, key with an odd space, or alias without an anchor. */
+/** Finds the first Helm template expression, key with a special space such as U+00A0, or alias without an anchor. */
 export function findKeyError(tree: Document.Parsed): KeyError | undefined {
   const anchors = new Set<string | undefined>()
   let found: KeyError | undefined

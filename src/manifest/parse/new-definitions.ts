@@ -23,7 +23,7 @@ export function definitionIn(objects: readonly object[], object: object): string
   return typeof name === 'string' && /^[a-z0-9.-]+$/.test(name) ? name : undefined
 }
 
-/** Returns the names of the CRDs among `objects` whose kinds other objects there have. */
+/** Returns the names of the CRDs in `objects` that define the kind of another object in `objects`. */
 export function usedDefinitions(objects: readonly object[]): readonly string[] {
   const definitions = objects.filter(
     (object) => (object as ManifestObject).kind === 'CustomResourceDefinition',

@@ -1,11 +1,11 @@
-// Reads the indentation of YAML without parsing it. That is a guess, which only ranks alternatives.
+// Reads the indentation of YAML without parsing it. The result is a guess, used only to rank possible repairs.
 
 /** A line that isn't blank or a comment. */
 export interface OutlineLine {
   readonly indent: number
   /** The column after the line's dashes. Without a dash, it is `indent`. */
   readonly keyColumn: number
-  /** What the following lines may hold, if they are indented further. */
+  /** What this line starts: a nested map or list (`block`), a `|` or `>` string (`text`), or nothing. */
   readonly opens: 'block' | 'text' | undefined
 }
 
@@ -33,7 +33,7 @@ export const isInside = (line: OutlineLine, parent: OutlineLine): boolean =>
   line.indent > parent.keyColumn ||
   (line.indent === parent.keyColumn && isItem(line) && parent.opens === 'block')
 
-/** A key without a value is valid YAML, so it counts less than a line that is level with no block. */
+/** The penalty for each sign of wrong indentation. A key without a value costs less, because it is valid YAML. */
 export const DISORDER = { emptyKey: 1, misalignedLine: 3 }
 
 /** Sums up the signs of wrong indentation. It is 0 for most valid texts. */

@@ -119,7 +119,7 @@ interface Positions {
 function parseDocuments(text: string, limits: ManifestLimits): Manifest {
   const lines = lineCounterOf(text)
   const parts = [...streamDocuments(text)]
-  /** By the document's index. A tree takes longer than the values, so it is built on first use. */
+  /** Syntax trees by document index. Building a tree is slower than parsing the values, so it is done lazily. */
   const positionsCache: Positions[] = []
   const positionsOf = (index: number): Positions => {
     const { start = 0, end = 0 } = parts[index] ?? {}
@@ -215,7 +215,7 @@ const EXCESS = {
     `The document is nested too deeply. The limit is ${depthMax} levels.`,
 }
 
-/** Takes a value's keys and values from the budget. Undefined if it is within both limits. */
+/** Subtracts a value's size from `budget`, and returns the limit that it exceeds. Undefined if it exceeds none. */
 function findExcess(
   value: unknown,
   budget: { values: number },

@@ -68,9 +68,7 @@ export function repairPasted(pasted: string, context: PasteContext = EMPTY_CONTE
 
 const EMPTY_CONTEXT: PasteContext = { before: '', after: '' }
 
-/**
- * Whether the text contains a complete object, with `apiVersion` and `kind`, however it is wrapped.
- */
+/** Whether the text contains a complete object, with `apiVersion` and `kind`, however it is wrapped. */
 function isManifest(text: string): boolean {
   return /^[^\n]*?\bapiVersion:\s*\S/m.test(text) && /^[^\n]*?\bkind:\s*\S/m.test(text)
 }
@@ -82,7 +80,7 @@ export function straightenQuotes(text: string): string {
     .replace(/(^|[:\-[{,]\s*)[‘’‚]([^‘’‚'\n]*)[‘’](?=\s*($|[\]},:#]))/gm, "$1'$2'")
 }
 
-/** Reads a tab as the number of columns with which the lines fit together best. */
+/** Replaces indenting tabs with spaces, using the tab width that gives the most consistent indentation. */
 function withoutTabs(text: string): string {
   if (!text.includes('\t')) return text
   const disorder = (variant: string) => disorderOf(variant.split('\n').map(outlineOf))
@@ -90,9 +88,7 @@ function withoutTabs(text: string): string {
   return variants.reduce((best, variant) => (disorder(variant) < disorder(best) ? variant : best))
 }
 
-/**
- * Removes the indentation that all lines share, as in code copied from a list or an indented block.
- */
+/** Removes the indentation that all lines share, as in code copied from a list or an indented block. */
 function withoutMargin(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const margin = Math.min(...lines.map((line) => line.length - line.trimStart().length))

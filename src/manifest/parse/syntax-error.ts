@@ -10,7 +10,7 @@ export interface YamlSyntaxError {
   readonly end: number
 }
 
-/** Advice for the user, by the parser's error code. For other codes, the slip may be on any line. */
+/** Advice for the user, by the parser's error code. Other codes don't reliably point at the line with the mistake. */
 const MESSAGE_BY_CODE: { readonly [code in YAMLParseError['code']]?: string } = {
   TAB_AS_INDENT: 'Use spaces instead of tabs for indentation.',
   BAD_ALIAS: 'Put this value in quotes. Without them, * refers to an anchor.',
@@ -33,8 +33,8 @@ const LINE_PATTERNS: readonly (readonly [pattern: RegExp, message: string])[] = 
 ]
 
 /**
- * Whether kubectl reads objects from a document. It ignores the rest of a document from a line that
- * is indented less than the first one, so such a slip shows only as a missing `apiVersion` or `kind`.
+ * Whether kubectl reads objects from a document. kubectl ignores everything from a line that is indented less than the
+ * first line, so that mistake shows only as a missing `apiVersion` or `kind`.
  */
 export function isAccepted({ value }: Pick<StreamDocument, 'value'>): boolean {
   const { apiVersion, kind } = Object(value)
@@ -74,7 +74,7 @@ export function explainSyntaxError(
   const line = text.slice(lineStart, lineEnd < 0 ? text.length : lineEnd)
   const match = LINE_PATTERNS.find(([pattern]) => pattern.test(line))
   if (match) return { message: match[1], start: lineStart, end: lineStart + line.length }
-  // An odd space joins its line to a neighbor, where the parser may report the error.
+  // A character such as a non-breaking space joins its line to a neighbor, where the parser may report the error.
   const previousStart = text.lastIndexOf('\n', lineStart - 2) + 1
   const odd = oddSpaceError(text, previousStart, text.indexOf('\n', end) + 1 || text.length)
   if (odd) return odd
@@ -83,7 +83,7 @@ export function explainSyntaxError(
   return { message: messageFor(code, message, line), start, end }
 }
 
-/** The first misplaced odd space in the lines from the offset `from` to the line at `to`. */
+/** Finds the first misplaced special space, such as U+00A0, in the lines between the offsets `from` and `to`. */
 export function oddSpaceError(text: string, from: number, to: number): YamlSyntaxError | undefined {
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length
   const [first, last] = [lineAt(from), lineAt(to)]

@@ -41,7 +41,7 @@ export function lineCounterOf(text: string): LineCounter {
   return lines
 }
 
-/** What follows a quoted string, unless its closing quote was meant to open another one. */
+/** Matches what may follow a quoted string. Other text suggests that the string's closing quote is missing. */
 const AFTER_STRING = /^[ \t]*([\n#,:\]}]|$)/
 
 /**

@@ -1,4 +1,4 @@
-// Words a repair: what is wrong with its line, and what its button does.
+// Writes the text for a suggested repair: a sentence on what is wrong with the line, and the label of its button.
 import type { YamlPath } from '../parse/field-path'
 import type { LineChange } from './edits'
 import type { RepairAttempt } from './find-repairs'

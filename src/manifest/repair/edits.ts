@@ -1,4 +1,4 @@
-// The small edits that a repair tries, around the line on which a fault shows.
+// Generates candidate fixes for a YAML mistake: small edits around the line on which the error is reported.
 import { findOddSpaces, INVISIBLE, ODD_SPACE } from '#engine/std/odd-spaces'
 import {
   expandTabs,
@@ -25,11 +25,11 @@ export interface Edit {
 }
 
 const SHIFTS = [2, -2, 1, -1, 4, -4, 3, -3]
-/** The lines before and after a fault that are tried, besides the ends of the blocks around it. */
+/** How many lines before and after an error are edited, besides the first and last lines of the enclosing blocks. */
 const NEIGHBORS = 2
-/** A line is tried with up to this many of its siblings, and with all of them. */
+/** A line is re-indented together with up to this many of the siblings after it, and also with all of them. */
 const SIBLINGS_MAX = 4
-/** A longer line is only moved, because the patterns take quadratic time on runs of spaces. */
+/** A longer line is only re-indented, because the regular expressions take quadratic time on runs of spaces. */
 const EDITED_LENGTH_MAX = 5000
 
 const KEY = String.raw`^( *(?:- +)*(?:[\w./-]+|"[^"]*"|'[^']*'))`
@@ -38,7 +38,7 @@ const KEY_WITHOUT_SPACE = new RegExp(`${KEY}:(?=\\S)`)
 const KEY_AND_COLON = new RegExp(`${KEY}: +`)
 const ODD_SPACES = new RegExp(ODD_SPACE, 'g')
 
-/** Each changes one line, or returns it as it is. */
+/** Fixes for common typing mistakes. Each returns the corrected line, or the same line if it doesn't apply. */
 const LINE_EDITS = {
   colon: (line: string) => line.replace(KEY_WITHOUT_COLON, '$1: '),
   colonSpace: (line: string) => line.replace(KEY_WITHOUT_SPACE, '$1: '),
@@ -66,8 +66,8 @@ export function editsAround(
 }
 
 /**
- * A parser gives up at the first line that contradicts an earlier one. So the slip is nearby, or on
- * the first or the last line of a block that is still open. A missing field may follow its block.
+ * Returns the lines that may have caused an error. A parser stops at the first line that contradicts an earlier one, so
+ * they are nearby, at either end of an open block, or (for a missing field) just after the error's block.
  */
 function suspectsOf(outline: readonly (OutlineLine | undefined)[], fault: number): number[] {
   const all = [...outline.keys()].filter((index) => outline[index])
@@ -88,7 +88,7 @@ function suspectsOf(outline: readonly (OutlineLine | undefined)[], fault: number
   return [...suspects].sort((a, b) => Math.abs(a - fault) - Math.abs(b - fault))
 }
 
-/** What a web page or a word processor does to one line, it does to all. */
+/** Returns edits that replace tabs, typographic dashes or special spaces on every line of the document at once. */
 function documentEdits(lines: readonly string[]): readonly Edit[] {
   const text = lines.join('\n')
   const plainSpace = (odd: string) => (INVISIBLE.test(odd) ? '' : ' ')
@@ -113,7 +113,7 @@ function documentEdits(lines: readonly string[]): readonly Edit[] {
 const LITERAL =
   /(?<=^ *- +|: +|[[,] *)(["']?)([\d.]+|true|false|yes|no|on|off)\1(?= *([,\]}]|$)| +#)/gi
 
-/** A key inside braces that has only its colon, or only the space after that. */
+/** Matches a key inside braces that lacks the space after its colon (`{a:b}`), or lacks the colon (`{a b}`). */
 const FLOW_KEY = /(?<=[{,] *)([\w./-]+)(:| )(?=[^\s:,}])/g
 
 function textEdits(line: string, first: number): readonly Edit[] {
@@ -156,7 +156,7 @@ function quote(line: string, start: RegExp): string {
   return head + quoted + comment
 }
 
-/** Moves a line alone, with its block, and with the siblings after it. */
+/** Returns edits that re-indent a line (alone, with its block, or with later siblings), or add or remove its dash. */
 function movesOf(
   lines: readonly string[],
   outline: readonly (OutlineLine | undefined)[],
@@ -183,7 +183,7 @@ function movesOf(
       (columns): Edit => ({ change: { type: 'move', columns }, first, lines: shift(end, columns) }),
     ),
   )
-  // A dash that was never there has left no room, and one that is removed needs none.
+  // Adding or removing a `- ` also shifts the line's later siblings by two columns, so that they stay aligned.
   const [head = '', ...rest] = shift(siblingsEnd, isItem(own) ? -2 : 2)
   const dash: Edit = isItem(own)
     ? { change: { type: 'noDash' }, first, lines: [lines[first]!.replace('- ', ''), ...rest] }

@@ -5,23 +5,23 @@ import { DISORDER, disorderOf, isItem, type OutlineLine, outlineOf } from '../pa
 import { type Edit, editsAround } from './edits'
 import { FAULT_TYPES, inspect, type SyntaxFault, type YamlInspection } from './inspect'
 
-/** What is left for the tries on one text. A try spends its document's length, and a fixed part. */
+/** The work left for trying edits on one text. Each attempt costs its document's length plus `TRY_CHARACTERS`. */
 export interface TryBudget {
   characters: number
 }
 
 const TRY_CHARACTERS = 300
-/** A fault that no edit removes, such as a misspelled field, doesn't hide the next ones. */
+/** How many errors are tried in turn, so that one that no edit fixes, such as a misspelled field, hides no others. */
 const FAULTS_MAX = 3
 const MEANINGS_MAX = 2
-/** Once an edit makes the document valid, the search for a better one spends at most this. */
+/** Once an edit makes the document valid, the search for a better edit parses at most this many more characters. */
 const ALTERNATIVE_CHARACTERS_MAX = 200_000
 
 export interface RepairAttempt {
   readonly edit: Edit
-  /** After a second syntax error, this is about the lines before that. */
+  /** The inspection of the edited document. If a later syntax error remains, it covers only the lines before that. */
   readonly result: YamlInspection
-  /** Lower is better, and an earlier figure counts before a later one. */
+  /** The sort key of the attempt, compared element by element. Lower is better. */
   readonly rank: readonly number[]
 }
 
@@ -32,7 +32,7 @@ interface Search {
   readonly budget: TryBudget
 }
 
-/** Returns the best edit for each meaning, the likeliest first. Empty if none removes a fault. */
+/** Returns fixes for an error, likeliest first, one for each distinct resulting object. Empty if no edit helps. */
 export function findRepairs(search: Search): readonly RepairAttempt[] {
   const order = ({ type }: SyntaxFault) => FAULT_TYPES.indexOf(type)
   const faults = search.original.faults.toSorted((a, b) => order(a) - order(b) || a.line - b.line)
@@ -53,7 +53,7 @@ const sum = (figures: readonly number[]) => figures.reduce((total, one) => total
 const meaningOf = ({ result }: RepairAttempt) =>
   JSON.stringify(result.fields.map(({ path, scalar }) => [path, scalar?.value]))
 
-/** Parsing is slow, so the edits that leave the best outline go first, and the worst are left out. */
+/** Tries edits for an error. Parsing is slow, so it starts with the best-indented results and skips the worst. */
 function tryEdits(search: Search, fault: SyntaxFault): readonly RepairAttempt[] {
   const { lines, budget } = search
   const cost = sum(lines.map(({ length }) => length)) + TRY_CHARACTERS
@@ -67,7 +67,7 @@ function tryEdits(search: Search, fault: SyntaxFault): readonly RepairAttempt[] 
   const disorderMax = disorderOf(outline) + DISORDER.emptyKey
   const candidates = editsAround(lines, fault)
     .map((edit) => ({ edit, disorder: disorderOf(outlineAfter(edit)) }))
-    // The outline of a line means nothing until its tabs, spaces and dashes are plain.
+    // Only re-indenting edits are dropped, because `disorder` misreads lines with tabs, special spaces or dashes.
     .filter(({ edit, disorder }) => disorder <= disorderMax || edit.change.type !== 'move')
     .sort((a, b) => a.disorder - b.disorder || a.edit.lines.length - b.edit.lines.length)
   const trials: RepairAttempt[] = []
@@ -94,10 +94,10 @@ function tryEdits(search: Search, fault: SyntaxFault): readonly RepairAttempt[] 
   return trials
 }
 
-/** A fault this close to an edit may be its doing, or show that the edit was the wrong one. */
+/** An error within this many lines of an edit may be caused by the edit, or show that the edit was the wrong one. */
 const MARGIN_LINES = 1
 
-/** Undefined unless the edit removes the fault, and what remains has nothing to do with either. */
+/** Inspects the edited document. Undefined if the error remains, or if there is another at its line or at the edit. */
 function tryEdit(search: Search, edit: Edit, fault: SyntaxFault): YamlInspection | undefined {
   const { lines, original, schema } = search
   const [first, last] = [edit.first, edit.first + edit.lines.length - 1]
@@ -113,7 +113,7 @@ function tryEdit(search: Search, edit: Edit, fault: SyntaxFault): YamlInspection
     if (faults.some(({ type }) => type === 'syntax' || type === 'structure')) return undefined
     result = { ...start, faults: [...faults, next] }
   }
-  // Without its kind, a document had no schema that could find faults.
+  // If the original lacked `apiVersion` or `kind`, no schema checked it, so its error count can't be compared.
   const isFewer = !original.isManifest || result.faults.length < original.faults.length
   const isRelated = ({ type, line }: SyntaxFault) => {
     const margin = type === 'structure' || type === 'repeated' ? MARGIN_LINES : 0
@@ -136,8 +136,8 @@ function tryEdit(search: Search, edit: Edit, fault: SyntaxFault): YamlInspection
 const USUAL_STEP = 2
 
 /**
- * Counts the blocks that are indented unlike most of their sort, which is a map or a list. The second
- * figure is their distance from the usual step, for a document with too few blocks to have a habit.
+ * Returns two measures of uneven indentation: how many maps and lists are indented unlike most other maps or lists, and
+ * how far all are from two spaces. The second decides in a document with too few blocks to have a majority.
  */
 function irregularityOf(outline: readonly (OutlineLine | undefined)[]): readonly number[] {
   const lines = outline.filter((line) => line !== undefined)

@@ -24,7 +24,7 @@ export const FAULT_TYPES = [
   'value',
 ] as const
 
-/** Lines are indexes into the document's lines. */
+/** A mistake in a document. `line` counts from 0 at the document's start. */
 export interface SyntaxFault {
   readonly type: (typeof FAULT_TYPES)[number]
   readonly line: number
@@ -34,7 +34,7 @@ export interface SyntaxFault {
 export interface YamlField {
   readonly path: YamlPath
   readonly line: number
-  /** Whether the schema names this key, unlike a label's. */
+  /** Whether the schema declares this key. False for a free-form key, such as a label's name. */
   readonly isDeclared: boolean
   /** Undefined if the kind isn't known, or has no such field. */
   readonly schema: SchemaNode | undefined
@@ -86,7 +86,7 @@ export function inspect(text: string, schema: SchemaData): YamlInspection {
   return { faults: walk.faults, fields: walk.fields, isManifest: roots.every(hasType) }
 }
 
-/** Undefined unless kubectl finds a syntax error. An error without a line shows as another fault. */
+/** Returns the offset of kubectl's syntax error. Undefined if there is none, or if its message locates nothing. */
 function refusedOffset(text: string): number | undefined {
   const refused = [...streamDocuments(text)].find(({ error }) =>
     /line \d|separator/.test(error ?? ''),
@@ -105,7 +105,7 @@ const ANY_OBJECT: SchemaNode = {
   required: ['apiVersion', 'kind'],
 }
 
-/** The definitions by their type. Finding one scans the schema, and each try needs it. */
+/** Schema definitions by `apiVersion` and kind. Finding one scans the schema, and each repair attempt needs it. */
 const definitionCache = new Map<string, SchemaNode>()
 
 function objectSchema(schema: SchemaData, node: unknown): SchemaNode {

@@ -1,4 +1,4 @@
-// Finds the slips of a manifest with their repairs, and the values that have a nearer one.
+// Finds a manifest's typing mistakes and their fixes, and suggests corrections for values such as `512MB`.
 import { streamDocuments } from '#engine/api/machinery/documents'
 import { looksTooDeep } from '../parse/depth'
 import type { SchemaData } from '../parse/kubernetes-schema'
@@ -10,7 +10,7 @@ import { findRepairs, type RepairAttempt, type TryBudget } from './find-repairs'
 import { inspect, type SyntaxFault } from './inspect'
 import { suggestValues } from './suggest-values'
 
-/** The limit on the tries for one text. It allows about 1,000 in a document of 30 lines. */
+/** How many characters the repair attempts for one text may parse: about 1,000 attempts in a document of 30 lines. */
 const TRIED_CHARACTERS_MAX = 1_000_000
 
 /** The findings of a document, with lines that count from 0 at its start. */
@@ -75,7 +75,7 @@ function reviewDocument(lines: readonly string[], schema: SchemaData, budget: Tr
   const trials = findRepairs({ lines, original, schema, budget })
   const toEdit = (trial: RepairAttempt): LineEdit => {
     const { edit, result } = trial
-    // Any key can be a label, so a key that YAML reads elsewhere may just be in a wrong place.
+    // Any key is valid in a map such as `labels`, so moving a key there is only a guess at what the user meant.
     const isDeclared = result.fields.some(
       ({ line, isDeclared }) => line === edit.first && isDeclared,
     )
@@ -83,7 +83,7 @@ function reviewDocument(lines: readonly string[], schema: SchemaData, budget: Tr
     return { line: edit.first, lines: edit.lines, ...describeRepair(trial, isCertain) }
   }
   const [best] = trials
-  // kubectl accepts a repeated key, and a wrong value leaves no doubt about the other fields.
+  // A repeated key or a wrong value doesn't count as broken: kubectl accepts the first, and other fields stay clear.
   const hasFault = (...types: SyntaxFault['type'][]) =>
     original.faults.some(({ type }) => types.includes(type))
   const isMisread =

@@ -1,4 +1,4 @@
-// Suggests the nearest value for one that can't be meant, also in a valid document.
+// Suggests corrections for values that are surely mistakes, such as `memory: 512m`, even if the document is valid.
 
 import { parseQuantity } from '#engine/api/machinery/quantity'
 import { lacksOctalZero } from '#engine/api/workloads/file-mode'
@@ -11,9 +11,9 @@ import type { LineEdit } from '../protocol'
 import { type RepairWording, STRAIGHT_QUOTES } from './describe-repair'
 import { isQuantity, type YamlField } from './inspect'
 
-/** Lines count from 0. */
+/** Returns the suggestions as edits whose `line` counts from 0. */
 export function suggestValues(fields: readonly YamlField[], lines: readonly string[]): LineEdit[] {
-  // Any other suggestion would take the quotes for a part of the value.
+  // Curly quotes are fixed first, because the other checks would read them as a part of the value.
   const quotes = curlyQuotes(fields, lines)
   if (quotes.length > 0) return quotes
   const values = fields.flatMap((field) => {
@@ -85,7 +85,7 @@ function nearestChoice({ path, schema }: YamlField, wrong: string): Nearest {
     : undefined
 }
 
-/** Renames `data` if all its values are plain text. Otherwise it encodes those that are. */
+/** Suggests fixes for a Secret's `data`: repair base64, use `stringData` if all values are plain, or encode them. */
 function unencodedSecrets(fields: readonly YamlField[], lines: readonly string[]): LineEdit[] {
   const values = fields.filter(
     ({ path, schema }) => path.length === 2 && path[0] === 'data' && schema?.format === 'byte',

@@ -31,7 +31,7 @@ import { typeOf } from '#engine/explain/references/object-type'
 import type { AppIndex } from '../additions/app-index'
 import { withClaimTemplates, workloadOf } from '../additions/workload'
 
-/** A trial counts at most this many pods of one workload. */
+/** At most this many pods of one workload are counted against quotas. */
 const REPLICAS_MAX = 500
 
 /** The object itself, or `count` equal pods or claims of a workload, as the API server stores them. */
@@ -51,7 +51,7 @@ function withClusterIPs(object: KubeObject): KubeObject {
   return { ...object, spec: syncClusterIPs((object as Service).spec, undefined) } as Service
 }
 
-/** Undefined for a custom kind. An object that can't be decoded counts 0 times, and has that reason. */
+/** Decodes, defaults and validates an object. `count` is 0 if decoding fails. Undefined for a custom kind. */
 function admitAlone(manifest: KubeObject): Admitted | undefined {
   const ref = refsByKind.get(typeOf(manifest))
   if (!ref) return undefined
@@ -91,7 +91,6 @@ function replicasOf(appIndex: AppIndex, object: KubeObject): number {
   }
 }
 
-/** The admission of one namespace. */
 export class NamespaceAdmission {
   readonly #appIndex: AppIndex
   readonly namespace: string

@@ -58,7 +58,7 @@ function* callsOf(appIndex: AppIndex): Generator<Call> {
   }
 }
 
-/** Returns the ends of the app's connections at which a policy drops them, each by an ID. */
+/** Returns each connection that a NetworkPolicy blocks, and in which direction. The keys are stable across edits. */
 function blockedEnds(appIndex: AppIndex) {
   const blocked = new Map<string, { connection: PlannedConnection; direction: Direction }>()
   if (appIndex.all('NetworkPolicy').length === 0) return blocked

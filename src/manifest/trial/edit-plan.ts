@@ -4,7 +4,7 @@ import { jsonEqual } from '#engine/std/json-equal'
 import { withField } from '#engine/std/plain-object'
 import type { App, FieldEdit, FieldPlace, Plan, PlanPath } from '../additions/addition'
 
-/** A value that a trial sets in a plan, with the note that says why. */
+/** A value that `tryPlan` changes so that the cluster accepts a plan, with a note that gives the user the reason. */
 export interface Adjustment extends FieldEdit, FieldPlace {
   readonly note: { readonly path: PlanPath; readonly text: string }
 }

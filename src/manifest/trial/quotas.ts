@@ -14,7 +14,7 @@ import { typeOf } from '#engine/explain/references/object-type'
 import type { AppIndex } from '../additions/app-index'
 import { type Admitted, type NamespaceAdmission, validObjects } from './admission'
 
-/** The time matters only for pods that are being deleted, and a trial has none. */
+/** Quota usage depends on the time only for pods that are being deleted, and there are none here. */
 const now = 0
 
 /** Returns the quotas with the usage of these objects added, whether or not that exceeds them. */
@@ -69,7 +69,7 @@ export class Quotas {
     })
   }
 
-  /** Whether an object has finished, or is a pod or a claim that its workload stands for. */
+  /** Whether to skip an object in the usage: a finished Job, or an object that is counted with its workload. */
   #isCountedElsewhere(object: KubeObject): boolean {
     const { name, namespace = '', ownerReferences = [] } = object.metadata
     const hasOwner = ownerReferences.some(({ kind, name }) =>
@@ -90,8 +90,8 @@ export class Quotas {
   }
 
   /**
-   * Returns what exists at the start and at the end of a rollout. A Deployment that may not stop a pod
-   * early has one more pod than `replicas` from its first new pod to its last old one.
+   * Returns the objects that exist at the start and at the end of a rollout. A Deployment whose `maxUnavailable` is 0
+   * has one more pod than `replicas`, from when its first new pod starts until its last old pod stops.
    */
   #withOldPods(admitted: readonly Admitted[]): readonly (readonly Admitted[])[] {
     const [own, pods] = admitted

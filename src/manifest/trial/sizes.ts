@@ -1,5 +1,5 @@
-// Proposes other sizes for what a plan writes: requests and limits, disks, and replicas. It judges
-// nothing. `try-plan.ts` takes the first proposal that the API server's code accepts.
+// Proposes other requests, limits, disk sizes and replica counts for a plan, to fit a namespace's LimitRanges and
+// quotas. It validates nothing: `try-plan.ts` takes the first proposal that the API server's code accepts.
 import type { Container, LimitRange, Pod } from '#engine/api/generated/core-v1'
 import { withLimitDefaults } from '#engine/api/kinds/admission/plugins/limit-ranger'
 import {
@@ -34,14 +34,14 @@ interface WrittenContainer {
   readonly index: number
   readonly path: PlanPath
   readonly container: Container
-  /** The user's own version, whose values stay. Undefined if the container is new. */
+  /** The container as the user wrote it, whose values are never changed. Undefined if the container is new. */
   readonly old: Container | undefined
 }
 
 const noteAt = (path: PlanPath) => ({ path, text: "Fits this namespace's limits" })
 /** The usual sizes are multiplied by each of these in turn. */
 const factors = [1, 1 / 2, 1 / 4, 1 / 8, 2, 4]
-/** Pairs of a request and a limit. The later ones are closer, for `maxLimitRequestRatio`. */
+/** Ways to adjust a request and its limit. The later ones bring the two closer, to meet a `maxLimitRequestRatio`. */
 const pairs: readonly ((request: number, limit: number) => readonly [number, number])[] = [
   (request, limit) => [request, limit],
   (request, limit) => [request, Math.min(2 * request, limit)],
@@ -85,7 +85,7 @@ function resourceAlternatives(
 ): Alternatives {
   const propose = (written: WrittenContainer, factor: number, pair: (typeof pairs)[number]) => {
     const { index, path, container, old } = written
-    // A limit also stands for a missing request.
+    // The user's limit must stay, and a missing request defaults to it, so there is nothing to propose.
     if (old?.resources?.limits?.[name]) return []
     const usual = usualResources(container)
     const ownRequest = millisOf(old?.resources?.requests?.[name])

@@ -1,4 +1,4 @@
-// Tries an addition with the engine's own rules before it is written.
+// Checks the plan of an Add menu entry with the API server's validation and admission, before it is written.
 import type { KubeObject } from '#engine/api/object'
 import type { App, Plan } from '../additions/addition'
 import { AppIndex } from '../additions/app-index'
@@ -23,7 +23,7 @@ function writtenObjects(app: App, plan: Plan): readonly WrittenObject[] {
 export function tryPlan(app: App, plan: Plan): TriedPlan {
   const written = writtenObjects(app, plan)
   const olds = written.flatMap(({ old }) => old ?? [])
-  // A connection may also add a Service in another namespace, so each namespace has its own judge.
+  // Adding a connection may create a Service in another namespace, so admission and quotas are checked per namespace.
   const namespaces = new Set(written.map(({ object }) => object.metadata.namespace ?? ''))
   const appIndex = new AppIndex(app)
   const judges = [...namespaces].map((namespace) => {

@@ -58,7 +58,7 @@ function tail(text: string, end: number): string {
   return /[ \t]*$/.exec(textBefore(text, end))?.[0] + restOfLine(text, end)
 }
 
-/** The entry must not be the only one. */
+/** Removes a field or an item, which must not be the only one in its collection. */
 export function removeFromBlock(text: string, entry: YamlEntry): Splice {
   const first = entryStart(text, entry)
   const start = lineStart(text, first)

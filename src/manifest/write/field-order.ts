@@ -4,7 +4,7 @@ import type { PlanPath } from '../additions/addition'
 const CONTAINER = `name image imagePullPolicy restartPolicy command args workingDir ports envFrom env
   resources startupProbe readinessProbe livenessProbe lifecycle securityContext volumeMounts`
 
-/** By the name of the map, or of the list that has it. `spec` serves all kinds. */
+/** The usual order of keys, by their parent field, such as `containers`. One order for `spec` covers all kinds. */
 const ORDERS = new Map([
   ['', 'apiVersion kind metadata type spec data stringData rules subjects roleRef status'],
   ['metadata', 'name namespace labels annotations'],

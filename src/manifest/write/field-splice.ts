@@ -1,4 +1,4 @@
-// Decides which text one edit of a field changes.
+// Converts the edit of one field into a splice: a range of the YAML text, and its replacement.
 import { isCollection, isMap, isNode, isScalar } from 'yaml'
 import type { FieldEdit, PlanPath } from '../additions/addition'
 import { insertInBlock, removeFromBlock, replaceInBlock } from './block-splices'
@@ -15,7 +15,7 @@ interface Source {
   readonly style: FileStyle
 }
 
-/** Undefined if the edit has no place in the text. The caller must verify the result. */
+/** Undefined if the edit can't be located, such as removing a missing field. The caller must verify the result. */
 export function spliceField(source: Source, { path, value }: FieldEdit): Splice | undefined {
   const entries = entriesAlong(source.root, path)
   const deepest = entries.at(-1)

@@ -18,7 +18,7 @@ export interface FileStyle extends Indents {
   readonly lineBreak: string
 }
 
-/** Returns the style of the first of the documents. The others supply what it has no example of. */
+/** Returns the first document's style. If it has no example of something, such as a list, later documents decide. */
 export function styleOf(text: string, roots: readonly unknown[]): FileStyle {
   let found: Partial<Indents> = {}
   for (const indents of indentsIn(text, roots)) {

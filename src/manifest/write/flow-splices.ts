@@ -40,7 +40,7 @@ export function insertInFlow(
   return { start, end: start + rest.length, text: lines }
 }
 
-/** The entry must not be the only one. */
+/** Removes a field or an item, which must not be the only one in its collection. */
 export function removeFromFlow(text: string, entry: YamlEntry): Splice {
   const { parent, index } = entry
   const [start, end] = [entryStart(text, entry), entryEnd(text, entry)]

@@ -73,7 +73,7 @@ function commandText(words: unknown): string | undefined {
   return text.length > COMMAND_LENGTH_MAX || text.includes('\\') ? undefined : text
 }
 
-/** A scalar and an empty collection have no lines of their own. */
+/** Writes the entries of a map or a list in block style. Returns no lines for a scalar or an empty collection. */
 function blockLines(value: unknown, style: FileStyle): readonly string[] {
   const entries = Array.isArray(value) ? [...value.entries()] : fieldsOf(value)
   return entries.flatMap(([step, inner]) => entryLines(step, inner, style))

@@ -1,4 +1,4 @@
-// Cuts a file into one section for each document, so that an edit parses only its own again.
+// Splits a file into one section for each YAML document, so that only the edited document is parsed again.
 import { type Document, isScalar } from 'yaml'
 import { jsonEqual } from '#engine/std/json-equal'
 import { parseManifest } from '../parse/parse-manifest'
@@ -20,7 +20,7 @@ export interface FileSection {
   readonly written: readonly boolean[]
 }
 
-/** A line above `---` that belongs to the next document. `#  a: b` is a field of the previous one. */
+/** Matches a line above `---` that belongs to the next document. A commented-out field (`#  a: b`) doesn't match. */
 const HEADING = /^(\s*$|#(?! {2})|%)/
 
 /**
@@ -95,7 +95,7 @@ export function spliced(
   const { source, start, end } = section
   const text = source.slice(start, splice.start) + splice.text + source.slice(splice.end, end)
   const [before, after] = [linesOf(textOf(section)), linesOf(text)]
-  // Lines that are as they were keep their state. A new line may equal the old one below it.
+  // Unchanged lines keep their `written` flag. `topMax` stops a new line from being taken for an equal old one below.
   const most = Math.min(before.length, after.length)
   const topMax = Math.min(most, linesOf(source.slice(start, splice.end)).length)
   let [top, bottom] = [0, 0]

@@ -14,7 +14,7 @@ function draftDatabase(appIndex: AppIndex, name: string): DraftObject {
   const required = Object.entries(requires)
     .filter(([, names]) => splitWords(names).includes(shortRepository(image)))
     .map(([variable]) => passwordVariable(variable, password.name))
-  // The other products have a database from their start, or create one on its first use.
+  // A database name is set only for a product that neither has one from the start nor creates one on first use.
   const [variable] = login?.hasUserDatabase ? [] : splitWords(login?.database)
   const database = noted('Creates this database at the first start', {
     name: variable,

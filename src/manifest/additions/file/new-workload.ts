@@ -14,7 +14,7 @@ export function namespaceOfFile({ app }: AppIndex): string {
   return declared?.metadata.name ?? used?.metadata.namespace ?? app.defaultNamespace
 }
 
-/** Its name is also its pods' label `app`, which no other pod may have, and no Service may select. */
+/** Picks a new workload's name. It is also the pods' `app` label, so no other pod or Service may use that value. */
 export function workloadMetadata(appIndex: AppIndex, base: string): Metadata {
   const namespace = namespaceOfFile(appIndex)
   const workloads = WORKLOAD_TYPES.flatMap((type) => appIndex.all(type, namespace))

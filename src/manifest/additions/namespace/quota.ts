@@ -3,7 +3,7 @@ import type { AppIndex } from '../app-index'
 import { object } from '../builders'
 import { type AdditionEntry, noted, tabStop } from '../draft'
 
-/** Leaves room for a rollout, and for the app to grow. */
+/** Returns a quota of twice the current count, which leaves room for a rollout and for the app to grow. */
 const countAbove = (count: number, least: number) => tabStop(`${Math.max(least, count * 2)}`)
 
 export function quota(appIndex: AppIndex, namespace: string, index: number): AdditionEntry {

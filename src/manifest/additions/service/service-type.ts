@@ -1,4 +1,4 @@
-// The ways in that are a Service's own type.
+// The additions that expose a Service by changing its `type` to NodePort or LoadBalancer.
 import type { Service } from '#engine/api/generated/core-v1'
 import type { AppIndex } from '../app-index'
 import { type AdditionEntry, noted } from '../draft'

@@ -72,7 +72,7 @@ export const address = (appIndex: AppIndex, workload: FileWorkload): AdditionEnt
   },
 })
 
-/** A host name is added to a Service. Until a web app has one, its menu shows the way there. */
+/** An Ingress needs a Service. For a web app without one, returns a disabled Ingress entry that explains this. */
 export function hostNameHint(appIndex: AppIndex, workload: FileWorkload): readonly AdditionEntry[] {
   if (workload.store || refusalOf(appIndex, workload)) return []
   const entry = { id: 'ingress', label: 'A host name', term: 'Ingress', kinds: ['Ingress'] }

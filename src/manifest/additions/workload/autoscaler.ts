@@ -51,7 +51,7 @@ export const autoscaler = (appIndex: AppIndex, workload: FileWorkload): Addition
         ]),
       },
     })
-    // Each Apply would undo the autoscaler's choice.
+    // Remove `spec.replicas`, or each Apply would overwrite the count that the autoscaler has set.
     const replicas =
       spec.replicas === undefined ? [] : [{ path: ['spec', 'replicas'], value: undefined }]
     const liveCount = appIndex.live(workload.object as Deployment)?.spec.replicas ?? 1

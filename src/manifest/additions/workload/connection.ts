@@ -17,7 +17,7 @@ import { newService } from './address'
 import { editWorkload, needsDatabase } from './edit-workload'
 import { loginOf } from './login'
 
-/** Returns the Service that leads to a workload's port. `object` is undefined if it exists. */
+/** Finds or builds the Service for a workload's port. The result's `object` is undefined if the Service exists. */
 function serviceFor(appIndex: AppIndex, callee: FileWorkload, isNameTabStop: boolean) {
   const named = callee.main.ports?.find(({ containerPort }) => containerPort === callee.port)?.name
   for (const { metadata, spec } of appIndex.servicesOf(callee)) {
@@ -68,7 +68,7 @@ function draftConnection(
   callee: FileWorkload,
 ): DraftObject {
   const suffix = callee.namespace === caller.namespace ? '' : `.${callee.namespace}`
-  // A name that is only a part of the variable's value can't change together with it.
+  // The Service's name is a tab stop only if it is the variable's whole value (`db`, not `db:5433`), to edit both.
   const isNameTabStop = !suffix && callee.port === callee.store?.port
   const { name, port, object } = serviceFor(appIndex, callee, isNameTabStop)
   const address = `${plain(name)}${suffix}${port === (callee.store?.port ?? 80) ? '' : `:${port}`}`

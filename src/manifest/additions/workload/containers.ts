@@ -10,8 +10,8 @@ import { resourcesLike } from './resources'
 const unprivilegedUser = 1000
 
 /**
- * An autoscaler needs the requests of all containers, and a rule that demands a security context of the
- * main container demands it of all.
+ * Builds an extra container. If the main container has resources or a restricted security context, it gets them too,
+ * because an autoscaler needs the requests of all containers, and Pod Security checks all of them.
  */
 function containerBeside({ spec, main }: FileWorkload, base: string, script: string) {
   const name = firstFree(base, (free) => containersOf(spec).some((one) => one.name === free))

@@ -29,10 +29,13 @@ const bitnamiUser = 1001
 
 const parentOf = (path: string) => path.replace(/\/[^/]*$/, '')
 
-/** An empty disk would hide a static server's pages, so it goes beside them. */
+/**
+ * Returns where to mount a web server's disk: at its document root if it saves files there. Otherwise the disk goes
+ * beside the root, because an empty disk would hide the pages.
+ */
 export const diskPathOf = ({ root, saves }: WebServer) => (saves ? root : `${parentOf(root)}/data`)
 
-/** Undefined unless the image keeps its data in a known folder. `mount` is the one that has it now. */
+/** Returns the image's data directory, and the volume mount that contains it now. Undefined if the path is unknown. */
 export function dataOf(workload: FileWorkload) {
   const spec = withClaimTemplates(workload)
   const server = webServerOf(workload.main)
@@ -51,8 +54,8 @@ function mountPathFor({ store, main }: FileWorkload, path: string): string {
 }
 
 /**
- * Returns what keeps a database's data out of a disk's top folder, which has `lost+found`. The kubelet
- * creates a `subPath` as root, so a server that must own its folder gets a variable instead.
+ * Returns a `subPath` or a variable such as `PGDATA` that keeps a database out of the disk's root, which has
+ * `lost+found`. The kubelet creates a `subPath` as root, so a server that must own its directory gets the variable.
  */
 function subfolderFor({ store, main, mainPath }: FileWorkload, path: string) {
   if (!store || store.family === 'redis' || store.family === 'mongo') return {}
@@ -72,8 +75,8 @@ function subfolderFor({ store, main, mainPath }: FileWorkload, path: string) {
 }
 
 /**
- * Returns the edits that mount a claim, or without one a claim template, with the volume's name. An
- * emptyDir that has the data is replaced, and a mount that lacks its volume gets the disk.
+ * Returns the volume's name, and the edits that mount the claim (or a claim template, if `claimName` is undefined). The
+ * disk replaces an emptyDir that has the data, or becomes the volume of a mount whose volume is missing.
  */
 export function mountDisk(workload: FileWorkload, claimName?: EditableText) {
   const { main, mainPath, spec, specPath } = workload
@@ -124,7 +127,7 @@ function onePodAtATime(workload: FileWorkload): readonly FieldEdit[] {
   return [{ path: ['spec', 'concurrencyPolicy'], value }]
 }
 
-/** A new disk belongs to root. */
+/** Returns the edit that sets `fsGroup` for a container that isn't root, because a new disk belongs to root. */
 function writableByUser({ main, spec, specPath, store }: FileWorkload): readonly FieldEdit[] {
   const { runAsUser, fsGroup } = { ...spec.securityContext, ...main.securityContext }
   const user = runAsUser ?? (isBitnami(main) ? bitnamiUser : (store ?? webImageOf(main))?.user)

@@ -12,7 +12,7 @@ import { databaseWarning } from '../images'
 import { type FileWorkload, withClaimTemplates, workloadOf } from '../workload'
 
 interface WorkloadDraft extends Pick<DraftObject, 'warnings'> {
-  /** What it gets, such as `a disk`. */
+  /** What is added to the workload, such as `a disk`. */
   readonly noun: string
   readonly edits?: readonly FieldEdit[]
   /** The new objects that its pods need, which go before it. */
@@ -63,8 +63,8 @@ const changesPods = ({ templatePath }: FileWorkload, edits: readonly FieldEdit[]
   edits.some(({ path }) => path[templatePath.length] === 'spec')
 
 /**
- * A rolling update hangs if its new pod lands on another node than the old pod with the disk. A strategy
- * that the user wrote stays, and so does the default for several pods, which `Recreate` would all stop.
+ * Switches a Deployment to `Recreate` if its rolling update could hang, with the new pod on another node than the disk.
+ * It doesn't if the user wrote a strategy, or if there are several replicas, which `Recreate` would all stop.
  */
 function rolloutEdits(appIndex: AppIndex, workload: FileWorkload, edits: readonly FieldEdit[]) {
   const { strategy, replicas = 1 } = (workload.object as Deployment).spec

@@ -22,7 +22,7 @@ const probes = [
   },
 ] as const
 
-/** Whether it is known to answer at `/`: no volume replaces its pages or its configuration. */
+/** Whether the container is a known web server that answers at `/`, with no volume over its pages or configuration. */
 function servesOwnPage({ main, port }: FileWorkload): boolean {
   const server = webServerOf(main)
   if (!server || server.needs || server.web.port !== port) return false

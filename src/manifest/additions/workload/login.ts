@@ -5,10 +5,9 @@ import { variablesOf } from '#engine/lab/calls/settings'
 import type { AppIndex } from '../app-index'
 import type { FileWorkload } from '../workload'
 
-/** A variable without its name. */
 export type EnvValue = Omit<EnvVar, 'name'>
 
-/** A part is undefined if the database doesn't set it. */
+/** The values that a client needs to log in. A field is undefined if the database's manifest doesn't set it. */
 export interface DatabaseLogin {
   readonly USER?: EnvValue | undefined
   readonly PASSWORD?: EnvValue | undefined

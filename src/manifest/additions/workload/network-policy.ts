@@ -29,7 +29,7 @@ function refusalOf(appIndex: AppIndex, workload: FileWorkload): string | false {
     : sharedLabels(appIndex, workload)
 }
 
-/** Admits those that call it today, or else its namespace. */
+/** Returns ingress rules that admit the workload's current callers, or its whole namespace if it has no callers. */
 function rulesOf(appIndex: AppIndex, workload: FileWorkload): readonly object[] {
   const controllers = appIndex
     .servicesOf(workload)

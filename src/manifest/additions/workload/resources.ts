@@ -33,7 +33,7 @@ function isAbove(a: string | number | undefined, b: string): boolean {
   return first.ok && second.ok && compareQuantity(first.quantity, second.quantity) > 0
 }
 
-/** Returns the values that a container lacks. A limit also stands for a missing request. */
+/** Returns the requests or limits that a container lacks. A request isn't missing if there is a limit, its default. */
 function missingValues(container: Container, side: Side, names: readonly Resource[]) {
   const { requests = {}, limits = {} } = container.resources ?? {}
   const usual = usualResources(container)[side]
@@ -65,7 +65,7 @@ export function fillResources(
   )
 }
 
-/** Returns the resources of a small container, with the same fields as another's. Undefined for none. */
+/** Returns small requests if the given container has requests, and likewise limits. Undefined if it has neither. */
 export function resourcesLike({ resources = {} }: Container): object | undefined {
   const sides = (['requests', 'limits'] as const).filter((side) => resources[side])
   return sides.length > 0

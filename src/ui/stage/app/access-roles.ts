@@ -1,4 +1,4 @@
-// Chooses the columns of RBAC objects, so that a permission reads as a row: who, binding, role.
+// Chooses the columns of RBAC objects, so that a permission reads from left to right: subject, binding, role.
 import type { GraphEdge, GraphNode } from '../../kinds/graph/graph'
 import type { CardRole } from './layout/map'
 
@@ -9,9 +9,9 @@ interface Link {
 }
 
 /**
- * Returns the roles of the cards in such rows, by id. A binding for a workload's ServiceAccount is
- * in none, and stays beside that workload with its role. The ClusterRole of a framed binding stands
- * with the users, because a wire through other frames would seem to grant something there.
+ * Returns the column of each RBAC card, by id. A binding for a workload's ServiceAccount and its role are left out, and
+ * stay beside that workload. A ClusterRole that is bound inside a namespace's frame goes in the users' column, because
+ * a wire through other namespaces' frames would seem to grant something there.
  */
 export function accessRoles(
   links: readonly Link[],

@@ -24,7 +24,7 @@ import { WorkloadCard } from './workload-card'
 
 /** With more cards than this, only those in the viewport are mounted. */
 const MOUNTED_CARDS_MAX = 60
-/** More groups than this leave too little of the map below them in view. */
+/** With more cards of collapsed namespaces or apps than this, opening one scrolls to its objects below them. */
 const GROUPS_IN_VIEW_MAX = 20
 
 /** React Flow draws an edge only between handles, although the layout routes the wires. */
@@ -68,7 +68,7 @@ function nodeAt(id: string, { x, y, ...size }: Rect, content: ReactNode): Node {
 }
 
 function releaseNodes({ map, layout }: Pick<MapScene, 'map' | 'layout'>): Node[] {
-  // A compact map is ordered by its calls alone, so a release's cards may not be together.
+  // The compact layout may scatter a Helm release's cards, so its outline is drawn only if it overlaps no other card.
   const isExclusive = ([id, rect]: readonly [string, Rect]) =>
     [...map.objects.values()].every(
       (card) =>

@@ -20,9 +20,9 @@ const TOGGLE = { x: 110, width: 80 }
 
 export interface MapScene {
   readonly map: DrawnMap
-  /** The placement in which each workload fills its slot. */
+  /** The card positions with each workload at its full reserved height, before it shrinks to fit its pods. */
   readonly slots: Placement
-  /** The layout in the current frame. */
+  /** The layout in the current animation frame. */
   readonly layout: AppLayout
   readonly hues: Hues
   readonly scale: number

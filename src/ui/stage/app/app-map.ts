@@ -18,29 +18,29 @@ export const CALLS_MAX = 120
 
 export interface ObjectCard extends MapCard {
   readonly node: GraphNode
-  /** The name, with its namespace if the map has several and no frame says it. */
+  /** The object's name, plus its namespace if the map has several and the card is in no namespace's frame. */
   readonly title: string
   /** How workloads use the object, such as `as files`. Empty if they don't. */
   readonly usage: string
   /** The first broken reference to the object. Undefined if there is none. */
   readonly problem: GraphProblem | undefined
-  /** The objects that this card shows in place of their own cards. Only a compact map has it. */
+  /** The Services and other objects that are drawn as icons on this card. Undefined unless the map is compact. */
   readonly folded?: {
     readonly services: readonly FoldedObject[]
     readonly marks: readonly FoldedObject[]
   }
 }
 
-/** A folded object on one workload's card. */
+/** An object that a compact map draws as an icon on a workload's card, instead of giving it a card. */
 export interface FoldedObject {
   readonly card: ObjectCard
-  /** The relations that have no wire because of this mark. */
+  /** The object's relations that get no wire, because both of their ends are on this card. */
   readonly links: readonly AppLink[]
-  /** False for the further marks of an object that several workloads share. */
+  /** An object that several workloads share has an icon on each. This is true only for the first of those icons. */
   readonly isFirst: boolean
 }
 
-/** `from` and `to` are cards. In a compact map, `source` and `target` may be marks on them. */
+/** A relation between the cards `from` and `to`. In a compact map, `source` and `target` may be icons on them. */
 export interface AppLink extends MapLink {
   /** Undefined for a link from Visitors. */
   readonly source: GraphNode | undefined
@@ -63,7 +63,7 @@ interface MapOptions {
   readonly namespaces?: readonly string[]
   /** The calls that were observed earlier. */
   readonly pastCalls: AppMap['calls']
-  /** The ids of the nodes that Visitors leads to. Undefined if there is no such card. */
+  /** The entrances that the Visitors card has wires to. Undefined if the map has no Visitors card. */
   readonly visited: readonly Pick<Entrance, 'id' | 'isBalanced'>[] | undefined
 }
 
@@ -118,7 +118,7 @@ export function appMap(
     ...nodes.flatMap(({ id, owner }) => (owner ? link(owner, id, 'owner') : [])),
   ]
   const access = accessRoles(forward, namespaces)
-  // The first column comes before the bindings.
+  // Users are in the first column, left of their bindings, so those links are reversed to run from left to right.
   const links = forward.map((one) =>
     access.get(one.to) === 'user' ? { ...one, from: one.to, to: one.from } : one,
   )
@@ -210,7 +210,7 @@ function roleOf({ role }: GraphNode, inbound: readonly AppLink[]): CardRole {
   return role === 'entry' || role === 'route' || servesEntry ? 'entry' : 'attachment'
 }
 
-/** Returns what distinguishes a route from the others of its source. Undefined if it has none. */
+/** Returns the host or path that distinguishes a route from others of the same object. Undefined if there are none. */
 function routeNote({ relation, from, label }: GraphEdge, edges: readonly GraphEdge[]) {
   if (relation !== 'routes') return undefined
   const routes = edges.filter((edge) => edge.relation === relation && edge.from === from)

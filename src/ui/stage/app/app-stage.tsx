@@ -28,7 +28,7 @@ import { useScene } from './use-scene'
 const RuleBar = lazyComponent(() => import('./rule/rule-bar'))
 const RuleTags = lazyComponent(() => import('./rule/rule-tags'))
 
-/** The App arrangement: what the user deployed and how it is connected, from the entry to the data. */
+/** The stage's App view: what the user deployed and how it is connected, from Ingresses to databases. */
 export default function AppStage() {
   const rule = directionStore.use(({ shown }) => shown.rule)
   return (

@@ -42,7 +42,7 @@ export function linkText(link: AppLink): string {
     .join(', ')
 }
 
-/** A relation: a wire if requests can pass it, or else a thin line. */
+/** Draws a relation between two objects: as a wire if requests can pass along it, or else as a thin line. */
 export function AppWire({ data }: EdgeProps<WireEdge>) {
   const { link, wire, noteAt } = data!
   const { source, target, edge } = link
@@ -91,7 +91,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   )
 }
 
-/** The mark of an optional call. */
+/** A small circle on a wire, which shows that the call is optional. */
 function Ring({ points }: Pick<StageEdge, 'points'>) {
   const { x, y } = pointAt(points, 0.7)
   return <circle className="app-ring" cx={x} cy={y} r={4} />

@@ -39,7 +39,7 @@ export function Fence({ link, hasText, inbound }: FenceProps) {
   )
 }
 
-/** The card of a fence's only policy, which is the fence's line of text. */
+/** Shows a workload's only NetworkPolicy as text inside the outline around that workload, instead of as a card. */
 export function PolicySign({ link, hasTitle }: Props & { readonly hasTitle: boolean }) {
   const policy = link.source!
   return (

@@ -7,13 +7,13 @@ const namespaceOf = ({ id, name, namespace }: GraphNode) =>
   id.startsWith('Namespace ') ? name : namespace
 
 /**
- * Chooses App's frames among the `framed` namespaces, and takes what their headings show out of the
- * graph. A graph that a focus or a filter has narrowed gets only the frames that it has a node for.
+ * Chooses which `framed` namespaces get a frame, and removes the objects that the frames' headings show, such as
+ * quotas, from the graph. If a lesson or a filter has narrowed the graph, namespaces without a node get no frame.
  */
 export function framedGraph(whole: AppGraph, framed: readonly string[], isNarrowed: boolean) {
   if (framed.length === 0) return { graph: whole, frames: framed }
   const mentioned = new Set(whole.nodes.map(namespaceOf))
-  // Drafts don't give `default` a frame in Machines, but they have cards here.
+  // `framed` ignores objects that exist only in the editor. They have cards here, so `default` may need a frame too.
   const all = mentioned.has('default') ? [...new Set(['default', ...framed])] : framed
   const frames = all.filter((name) => !isNarrowed || mentioned.has(name))
   const isInHeading = (node: GraphNode) =>

@@ -59,7 +59,7 @@ function useGroupButton({ group: { id, app, nodes }, reveals }: Props) {
   return { attributes, Icon, summary: facts.filter(Boolean).join(', ') }
 }
 
-/** The button in the heading of a namespace that is one group. */
+/** The button in a namespace's heading that expands or collapses all of the namespace's objects. */
 export function GroupToggle({ group }: Pick<Props, 'group'>) {
   const { attributes, Icon, summary } = useGroupButton({ group, reveals: true })
   return (

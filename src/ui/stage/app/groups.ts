@@ -5,7 +5,7 @@ import { endsOf, neighborsIn } from './layout/order'
 
 /** A graph with more workloads than this starts folded. */
 const UNFOLDED_WORKLOADS_MAX = 60
-/** So does one with objects in more frames than this. */
+/** A graph with objects in more namespace frames than this also starts folded. */
 const UNFOLDED_FRAMES_MAX = 6
 
 /** The objects of a namespace, or of one app in it, which are shown and hidden together. */
@@ -15,7 +15,7 @@ export interface Group {
   /** The release, or the `instance` or `part-of` label. Undefined for the rest of the namespace. */
   readonly app: string | undefined
   readonly nodes: readonly GraphNode[]
-  /** Whether the group is all of a framed namespace, whose heading then stands for it. */
+  /** Whether the group is a whole namespace with a frame. It then has a button in the frame's heading, and no card. */
   readonly isFrame: boolean
 }
 

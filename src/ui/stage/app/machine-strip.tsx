@@ -13,7 +13,7 @@ import { PowerButton } from '../cards/power-button'
 
 const PER_ROLE_MAX = 8
 
-/** Lists the first machines of each role, and then others that are off, so that a fault moves none. */
+/** Lists the first machines of each role, then any others that are off, so that a power-off moves no listed machine. */
 function listMachines(machines: readonly MachineState[], hidesMasters: boolean) {
   const roles = hidesMasters ? ['worker'] : ['worker', 'master', 'etcd']
   const groups = roles.map((role) => machines.filter((machine) => machine.role === role))
@@ -24,7 +24,7 @@ function listMachines(machines: readonly MachineState[], hidesMasters: boolean) 
   return { ids, more: groups.flat().length - ids.length }
 }
 
-/** The machines below App. The one under the pointer, in focus or selected outlines its pods. */
+/** The row of machines below the App view. Hovering, focusing or selecting a machine outlines its pods. */
 export function MachineStrip() {
   const page = usePage()
   const hidesMasters = useMastersHidden(useSession())

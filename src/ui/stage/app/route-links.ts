@@ -4,7 +4,7 @@ import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { type AppLink, VISITORS } from './app-map'
 import { carriesRequests } from './layout/map'
 
-/** Returns a function from a leg of a request to the ids of the links that it passes, in order. */
+/** Returns a function that maps one hop of a request, such as proxy to pod, to the ids of its wires, in order. */
 export function routeLinks(
   links: readonly AppLink[],
   workloadOfPod: (key: string) => string | undefined,
@@ -27,10 +27,10 @@ export function routeLinks(
       return [...between(workloadOfPod(caller.slice('pod/'.length)), serviceId), ...toPod]
     }
     if (caller !== 'internet' && stream === undefined) return toPod
-    // The leg into a proxy names an Ingress, or else a route, which is behind its Gateway.
+    // On the hop into a proxy, `gate` is an Ingress, or else a route such as an HTTPRoute, drawn behind its Gateway.
     const entry = entryPoints.find(({ to }) => to === gate || between(to, gate).length > 0)
     if (entry) return [entry.id, ...between(entry.to, gate)]
-    // A leg that fails before a rule matches names only the proxy's Service.
+    // A request that fails before any Ingress or route rule matches names only the proxy's Service.
     const isToProxy = !gate && isSystemNamespace(service?.split('/')[0]) && caller === 'internet'
     if (isToProxy && entryPoints.length === 1) return [entryPoints[0]!.id]
     return [...between(VISITORS, serviceId), ...toPod]

@@ -108,7 +108,7 @@ function useWarning({ subject, role }: GraphNode, object: KubeObject | undefined
     return derive([endpoints, entryPoints, diagnosis], () => {
       if (object?.metadata.deletionTimestamp) return 'Terminating'
       const entry = object && entryFor(diagnosis.get(), object)
-      // An inherited cause is on the card where it begins.
+      // A problem that is inherited from another object (`via`) is shown only on that object's card.
       const stuck = entry?.via ? undefined : stuckText(entry)
       if (stuck) return stuck
       const [mistake] = markedRemarksOf(entry)

@@ -11,14 +11,14 @@ export const TROUBLE_WORDS = {
   unresolved: 'Name lookup failed',
 }
 
-/** Returns the ids of the edges that are required calls. */
+/** Returns a key `from to` for each call that its caller can't work without. */
 export function requiredCalls(edges: readonly GraphEdge[]): ReadonlySet<string> {
   return new Set(
     edges.flatMap(({ from, to, call }) => (call && !call.isOptional ? `${from} ${to}` : [])),
   )
 }
 
-/** Returns the ids of the workloads that pass on a later leg's failure, or whose required calls fail. */
+/** Returns the ids of the workloads that answer with an upstream error, or whose required calls fail. */
 export function sufferingIn(
   counts: readonly RequestCount[],
   required: ReadonlySet<string>,

@@ -22,7 +22,7 @@ import { framedGraph } from './framed-graph'
 import { groupsOf, openGroupsStore, unfoldedNodes } from './groups'
 import { endsOf, type Pair } from './layout/order'
 
-/** The calls that only requests have shown so far, so that cards stay in place when those stop. */
+/** The calls seen in traffic so far that no manifest declares. Keeping them stops cards moving when calls end. */
 const pastCallsOf = perSession((session) => {
   const { graph } = graphOf(session)
   return derive<readonly Pair[]>([graph], (previous = []) => {
@@ -35,8 +35,8 @@ const pastCallsOf = perSession((session) => {
 })
 
 /**
- * Derives the part of the graph that is in focus, with its drafts and loose ends. A close-up alone
- * leaves the map whole, and so does a focus on machines.
+ * Derives the part of the graph that a lesson focuses on, including unapplied objects and missing reference targets.
+ * Returns the whole graph if the lesson's focus names no API objects.
  */
 function focusedGraph(session: Session, targets: readonly StageTarget[]): Derived<AppGraph> {
   const { graph, focused } = graphOf(session)
@@ -52,7 +52,7 @@ function focusedGraph(session: Session, targets: readonly StageTarget[]): Derive
     const { nodes, edges } = graph.get()
     const drafts = nodes.filter((node) => node.presence === 'draft' && isNamed(node))
     const ids = new Set([...focused.get().all, ...drafts.map(({ id }) => id)])
-    // A ServiceAccount brings its bindings, and a binding its subjects and its role.
+    // Also show the bindings of a shown ServiceAccount, and the subjects and the role of a shown binding.
     const grants = edges.filter(({ relation }) => relation === 'grants')
     for (const { from, to } of grants)
       if (to.startsWith('ServiceAccount ') && ids.has(to)) ids.add(from)
@@ -68,7 +68,7 @@ function narrowed(graph: AppGraph, matches: (node: GraphNode) => boolean | undef
   return { ...graph, nodes: graph.nodes.filter(isKept) }
 }
 
-/** Derives the nodes that match a filter or have a pod that does, with their loose ends. */
+/** Derives the nodes that match a filter or have a pod that does, plus the missing objects that they refer to. */
 function filteredGraph(session: Session, filter: FilterValues): Derived<AppGraph> {
   const { graph, rows, objectOf } = graphOf(session)
   const { pods } = session.cluster
@@ -110,7 +110,7 @@ export function useAppMap() {
     const open = groups.filter(({ id }) => isOpen[id])
     const nodes = groups.length > 0 ? unfoldedNodes(graph, open) : graph.nodes
     const visited = hasVisitors ? visitors?.entrances : undefined
-    // The cards of a namespace's several groups stand for it while they are all closed.
+    // A namespace that is split into several collapsible groups gets no frame while none of its objects is shown.
     const namespaces = frames.filter(
       (name) =>
         groups.every(({ namespace, isFrame }) => isFrame || namespace !== name) ||

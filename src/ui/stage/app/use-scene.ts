@@ -27,7 +27,7 @@ const SCALE_MAX = 1.5
 
 const titleWidth = (title: string) => roomFor(title, 600, TITLE_FONT_SIZE)
 
-/** `named` has the ids that a lesson's focus names. It is undefined if there is no focus. */
+/** Lays out the map. `named` has the ids of the objects that a lesson focuses on, and is undefined without a focus. */
 export function useScene(
   whole: DrawnMap,
   frameSize: FrameSize,

@@ -60,7 +60,7 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
         const trouble: MapTrouble | false =
           (isDown(entry) && 'down') ||
           (suffering.includes(id) && 'suffering') ||
-          // Without an entry, the page hides causes.
+          // The diagnosis has no entry while the page hides explanations, and then a failed lookup is hidden too.
           (entry !== undefined && unresolved.includes(id) && 'unresolved')
         return {
           state: workloadState(object, facts),

@@ -43,7 +43,7 @@ const NODE_AND_RATE_WIDTH = 230
 export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node } = card
   const { object, replicas, rows, state: ownState, trouble, label } = useWorkload(card)
-  // A cause, such as “image not found”, says more than the trouble's word.
+  // A specific cause, such as “image not found”, is shown in preference to a general word such as “Down”.
   const hasCause = !ownState.isCount && ownState.tone === 'red'
   const state: typeof ownState =
     trouble && !hasCause
@@ -104,7 +104,7 @@ function keyOfItem(item: RowItem): string | number {
   return item.type === 'pod' ? item.key : item.type === 'owner' ? item.owner.id : item.rect.y
 }
 
-/** The label above the pods of a ReplicaSet or a Job. Several ReplicaSets say how they share a rollout. */
+/** The label above the pods of a ReplicaSet or a Job. With several ReplicaSets, each shows its desired replicas. */
 function OwnerRow({ owner, isOnly }: Extract<RowItem, { type: 'owner' }> & { isOnly: boolean }) {
   const { lab } = useSession()
   const object = useLiveObject(owner.id)

@@ -18,9 +18,9 @@ interface Props {
   readonly node: GraphNode
   readonly label: string
   readonly trouble: MapTrouble | undefined
-  /** Whether the content has an item for a pod. A bare pod's item then stands for the card. */
+  /** Whether `children` shows a pod. For a bare Pod, that element is then the selectable one, and the card isn't. */
   readonly hasPodItem: boolean
-  /** Whether the trouble is named on the card's edge, because the card has no room for it. */
+  /** Whether a failure such as “Down” is shown as a badge on the card's edge, because the card has no room for it. */
   readonly hasBadge?: boolean
   readonly className?: string
   readonly children: ReactNode

@@ -15,7 +15,7 @@ export function cardItems({ node, folded }: ObjectCard, rows: readonly WorkloadR
   return { services, marks, pods: shownPods(all, layout.tiles.length), layout }
 }
 
-/** The id of the button that repeats a shared object's mark. */
+/** The id of a shared object's icon on the card `host`, if another workload's card has the object's first icon. */
 export const repeatedMarkId = (host: string, { card }: FoldedObject): string => `${host} ${card.id}`
 
 /** Returns the rectangles of a card's items for the arrow keys, by their `data-subject`. */

@@ -2,19 +2,19 @@
 import type { Rect } from '../../../base/rect'
 import type { Size } from '../layout/map'
 
-/** The heights, each with its least width. The first has a line for the kind and the marks. */
+/** The card heights to choose from, each with its least width. The tallest has an extra line for the kind and icons. */
 export const CARD_SIZES = [
   { width: 146, height: 66 },
   { width: 128, height: 46 },
   { width: 128, height: 42 },
 ] as const
-/** The width of the card's left end, which stands for its Services. */
+/** The width of the strip at the card's left end, which shows the workload's Services. */
 const SERVICE_WIDTH = 22
 const PADDING = 7
 const END_PADDING = 4
 const ITEM = 18
 const TILE_PITCH = 20
-/** The room that the state keeps if it has to count the pods that have no tile. */
+/** The width kept for the status text, such as a pod count, if not all pods fit as tiles. */
 const COUNT_WIDTH = 54
 const MENU_ROW = 22
 
@@ -28,17 +28,17 @@ export interface CardContent {
 export interface CardLayout {
   readonly services: readonly Rect[]
   readonly name: Rect
-  /** Undefined in a low card. */
+  /** Where the kind's name goes. Undefined unless the card has the tallest size. */
   readonly kind: Rect | undefined
   readonly standIn: Rect | undefined
-  /** The marks from `shownMarks` on have their places in the open list below the card. */
+  /** The icons of the objects that the workload uses. Those from index `shownMarks` on are in a list below the card. */
   readonly marks: readonly Rect[]
   readonly shownMarks: number
-  /** The count of the marks that are only in the list. Undefined if there are none. */
+  /** Where the `+3` button goes, which opens the list of icons that don't fit. Undefined if all fit. */
   readonly more: Rect | undefined
-  /** May be fewer than the pods. */
+  /** One small square for each pod that fits. */
   readonly tiles: readonly Rect[]
-  /** From the tiles to the marks. */
+  /** Where the status text goes, to the right of the pods' tiles. */
   readonly state: Rect
 }
 

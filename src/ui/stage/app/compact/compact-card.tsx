@@ -22,7 +22,7 @@ import { AppPod } from '../workload-card'
 import { StandInMark, WorkloadFrame } from '../workload-frame'
 import { cardItems, repeatedMarkId } from './card-items'
 
-/** A workload with its Services at its left end, its pods as tiles, and marks for what it uses. */
+/** A workload's compact card: its Services at the left end, its pods as tiles, and icons for the objects it uses. */
 export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node } = card
   const { replicas, rows, trouble, onlyPod, label, ...workload } = useWorkload(card)
@@ -34,7 +34,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   const isCalm = state.tone === 'green' || state.tone === 'grey'
   const fits = (text = '') =>
     text !== '' && roomFor(text, isCalm ? 400 : 600, 12) <= layout.state.width
-  // A single ready pod shows its node in place of a count. Bad news takes the room of the marks if it has to.
+  // A single ready pod shows its node in place of a count. A warning or an error is always shown, even over the icons.
   const text = isCalm
     ? [state.tone === 'green' ? onlyPod?.node : '', state.text].find(fits)
     : state.text
@@ -95,7 +95,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   )
 }
 
-/** Opens the list of further marks by taking the focus. The arrow keys go straight into the list. */
+/** Opens the list of icons that don't fit, by taking the focus. The arrow keys go straight into the list. */
 function MoreButton({ count, rect }: { readonly count: number; readonly rect: Rect }) {
   return (
     <button
@@ -144,7 +144,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
       ))}
     </>
   )
-  // Only one element may stand for a subject, because it is the subject's tab stop.
+  // Keyboard navigation needs exactly one `StageItem` for each object, so a shared object's other icons are buttons.
   return mark.isFirst ? (
     <StageItem {...props} subject={subject}>
       {content}

@@ -2,19 +2,15 @@ import type { DrawnMap } from '../app-map'
 import type { MapCard, Size } from '../layout/map'
 import { hasPods, placeCards } from '../layout/place-cards'
 
-/** An app with at most this many workloads is small. */
 const SMALL_WORKLOADS_MAX = 4
 /** More workloads than this never fit in full detail. */
 const DETAILED_WORKLOADS_MAX = 24
-/** So many bare pods don't count, because one from `kubectl run` is soon gone. */
+/** Up to this many bare pods are ignored in choosing the layout, because a pod from `kubectl run` is soon gone. */
 const PASSING_PODS_MAX = 2
 /** In a narrower frame, a small app scrolls and keeps its detail. */
 const PHONE_WIDTH_MAX = 600
 
-/**
- * Whether a map must drop detail. The answer depends on the manifests and the frame, but on no pod
- * and no request.
- */
+/** Whether to use the compact layout. This depends on the manifests and the stage's size, not on pods or requests. */
 export function needsCompact(map: DrawnMap, frame: Size, hasFocus: boolean): boolean {
   const isBarePod = ({ id }: MapCard) => map.objects.get(id)?.node.kind === 'Pod'
   const hasFewBarePods = map.cards.filter(isBarePod).length <= PASSING_PODS_MAX
@@ -33,7 +29,7 @@ export function needsCompact(map: DrawnMap, frame: Size, hasFocus: boolean): boo
   const links = map.links.filter(
     ({ from, to, type, edge }) => ids.has(from) && ids.has(to) && (type !== 'call' || edge?.call),
   )
-  // In one column of workloads, so many calls would be a knot.
+  // The detailed layout has all workloads in one column, where this many calls between them would be unreadable.
   const calls = links.filter(({ type }) => type === 'call')
   if (!isSmall && calls.length >= SMALL_WORKLOADS_MAX) return true
   const { cards, height, shelf } = placeCards({ ...map, cards: lasting, links, calls: [] }, frame)

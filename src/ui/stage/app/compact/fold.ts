@@ -1,4 +1,4 @@
-// Folds a map into a compact one: Services and attachments become marks on their workloads' cards.
+// Makes a map compact: Services, ConfigMaps, claims and the like become icons on the cards of their workloads.
 import { groupBy } from '#engine/std/group-by'
 import {
   type AppLink,
@@ -11,11 +11,11 @@ import { endsOf, neighborsIn, type Pair } from '../layout/order'
 import { hasPods } from '../layout/place-cards'
 import { widthFor } from './card-layout'
 
-/** A card's left end has room for this many Services. Further ones are ordinary marks. */
+/** A card's left end has room for this many Services. Further Services get ordinary icons, as ConfigMaps do. */
 const SERVICES_MAX = 2
 const WIDTH_MAX = 240
 const VISITORS_WIDTH = 144
-/** The width of a small card's padding and icon, and the least that its detail needs. */
+/** For a card without pods: the width of its padding and icon, and its least width without and with an error text. */
 const SMALL_CARD = { chrome: 42, width: 150, brokenWidth: 170 }
 
 export interface FoldOptions {
@@ -72,9 +72,9 @@ export function foldMap(map: DrawnMap, { kept, titleWidth }: FoldOptions): Drawn
 
 const isService = ({ card: { node } }: FoldedObject) => node.role === 'service' && isDefined(node)
 
-/** Returns the workloads that show each folded object. No end of a broken reference is folded. */
+/** Maps each object that becomes an icon to the workloads that show it. Both ends of a broken reference keep cards. */
 function hostsOf({ objects, links }: DrawnMap, kept: readonly string[]) {
-  // A user's wire to a folded binding would seem to lead to the workload.
+  // A binding for an RBAC user or group keeps its card, or the user's wire would seem to lead to the workload.
   const isKept = ({ edge, target }: AppLink) => edge?.problem || target.presence === 'external'
   const unfolded = new Set([...kept, ...links.filter(isKept).flatMap(endsOf)])
   const isHost = (id: string) => objects.has(id) && hasPods(objects.get(id)!)
@@ -85,7 +85,7 @@ function hostsOf({ objects, links }: DrawnMap, kept: readonly string[]) {
   for (const { id, role, node } of objects.values()) {
     if (unfolded.has(id) || isHost(id)) continue
     const [only, ...others] = outgoing.get(id) ?? []
-    // A host that isn't simulated has a mark on each of its callers.
+    // A host name that isn't simulated becomes an icon on each workload that calls it.
     const isUnknownHost = node.presence === 'optional' && neighbors(id).every(isHost)
     if (role === 'attachment' || isUnknownHost) attachments.add(id)
     else if (role === 'service' && only && others.length === 0 && isHost(only.to)) {
@@ -97,7 +97,7 @@ function hostsOf({ objects, links }: DrawnMap, kept: readonly string[]) {
     const users = [...new Set(neighbors(id).filter(isHost))]
     if (users.length > 0) reached.set(id, users)
   }
-  // A binding and its Role go where their ServiceAccount is, unless they are outside its frame.
+  // A binding and its Role become icons on the same cards as their ServiceAccount, if they are in its namespace frame.
   for (const [id, users] of reached) {
     for (const next of neighbors(id)) {
       const isBeside = objects.get(next)?.namespace === objects.get(id)!.namespace

@@ -49,18 +49,18 @@ const SHELF_GAP = 16
 /** Cards grow to this width if the gutters are wide enough. */
 const ROOMY_WIDTH = 190
 const ALIGNING_SWEEPS = 9
-/** The most height that the other cards give up for the frames that have none. */
+/** At most this much height is taken from the cards to make room for the frames of namespaces without cards. */
 const SMALL_FRAMES_HEIGHT_MAX = 60
 /** The space between a namespace's frame and its leftmost column. */
 const FRAME_PADDING = 14
 
-/** A section with the ids of its cards, and the space that its frames need above and below them. */
+/** A horizontal strip of the map, such as one namespace: its cards' ids, and the padding for the frames around them. */
 interface Band extends MapSection {
   readonly ids: ReadonlySet<string>
   readonly insets: ReturnType<typeof bandInsets>
 }
 
-/** The cards to place. `outer` has those of a first column, which is outside the frames. */
+/** The cards to place. `outer` has Visitors and RBAC users, in a first column outside the namespaces' frames. */
 interface Parts {
   readonly bands: readonly Band[]
   readonly outer: readonly MapCard[]
@@ -77,7 +77,7 @@ interface Plan extends Stacking {
   readonly heights: readonly number[]
   /** The height that the columns need, with the bands' insets. */
   readonly height: number
-  /** How much the plan hides or crowds. The layout uses the plan with the least. */
+  /** A penalty for overflow, cut names, small cards and long wires. The layout uses the plan with the lowest. */
   readonly cost: number
 }
 
@@ -103,7 +103,7 @@ export function layOutCompact(map: AppMap, frame: Size): AppLayout {
   const room =
     frame.height - top - insets.bottom - EDGE - Math.min(small.height, SMALL_FRAMES_HEIGHT_MAX)
   const plan = bestPlan(parts, pairs, { width: frame.width, height: room })
-  // The other objects get the height that the workloads don't need, or else scroll.
+  // Objects without wires or pods get the height that the workloads don't need, or else are reached by scrolling.
   const heading = others.height > 0 ? SHELF_HEADING : 0
   const available = Math.max(plan.height, room - plan.shelf.height - heading - others.height)
   const order = untangle(plan.columns, pairs, main.find(({ role }) => role === 'visitors')?.id)
@@ -152,7 +152,7 @@ function partsOf(map: AppMap, cards: readonly MapCard[], width: number): Parts {
 const only = (ids: ReadonlySet<string>, columns: Columns): Columns =>
   columns.map((column) => column.filter((id) => ids.has(id)))
 
-/** Tries each card height and number of columns, with and without a shelf. */
+/** Tries each card height and column count, with the unconnected workloads in the columns or in a grid below them. */
 function bestPlan({ bands, outer, hasFrames }: Parts, pairs: readonly Pair[], room: Size): Plan {
   const inner = bands.flatMap(({ cards }) => cards)
   const byId = new Map([...outer, ...inner].map((card) => [card.id, card]))
@@ -160,7 +160,7 @@ function bestPlan({ bands, outer, hasFrames }: Parts, pairs: readonly Pair[], ro
   const isLone = ({ id, role }: MapCard) => !wired.has(id) && role !== 'visitors'
   const idsOf = (cards: readonly MapCard[]) => cards.map(({ id }) => id)
   const lone = idsOf(inner.filter(isLone))
-  // A shelf would be outside the frames.
+  // With namespace frames, unconnected workloads stay in the columns, because the grid below is outside the frames.
   const shelves = hasFrames ? [[]] : lone.length > 0 ? [lone, []] : [lone]
   const layers = layersOf(idsOf(inner.filter((card) => !isLone(card))), pairs)
   const spacing = sum(bands.map(({ insets }) => insets.top + insets.bottom + FRAME_GAP)) - FRAME_GAP
@@ -255,7 +255,7 @@ function shelfOf(ids: readonly string[], { width: need, height }: Size, frameWid
   return { cards, height: rows * (height + SHELF_GAP) }
 }
 
-/** Places the bands one below the other. A wire's lanes are in the band of its target. */
+/** Stacks the map's horizontal strips, such as namespaces. A wire crosses columns within the strip of its target. */
 function placeBands({ columns, routes }: Untangled, plan: Plan & Parts, room: Size) {
   const { bands, outer, slots } = plan
   const stops = new Map<string, Rect>()
@@ -282,7 +282,7 @@ function placeBands({ columns, routes }: Untangled, plan: Plan & Parts, room: Si
   return { stops: new Map([...stops, ...outside.cards]), frames, used: outside.height }
 }
 
-/** Moves each card and lane toward its neighbors in the other columns. The topmost ends at 0. */
+/** Moves each card and passing wire vertically toward its neighbors in other columns. The topmost ends at y = 0. */
 function placeStops({ columns, routes }: Untangled, plan: Plan, room: number) {
   const cards = columnIndexes(plan.columns)
   const indexes = columnIndexes(columns)

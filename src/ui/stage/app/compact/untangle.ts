@@ -4,11 +4,11 @@ import { neighborsIn, type Pair } from '../layout/order'
 import { type Columns, columnIndexes } from './layers'
 
 const SWEEPS = 6
-/** The most pairs of steps that the search compares. It then keeps the best order so far. */
+/** The most pairs of wire segments that the search compares. It then keeps the best order so far. */
 const COMPARISONS_MAX = 1_500_000
 
 export interface Untangled {
-  /** The ids of the cards and lanes of each column, from top to bottom. */
+  /** The ids in each column, from top to bottom: cards, and a placeholder (a lane) for each wire that crosses it. */
   readonly columns: Columns
   /** Each wire's stops: its first card, its lane in each column that it passes, and its last card. */
   readonly routes: readonly (readonly string[])[]
@@ -38,7 +38,7 @@ class Search {
   readonly #indexes: ReadonlyMap<string, number>
   readonly #neighbors: (id: string) => readonly string[]
   readonly #ranks = new Map<string, number>()
-  /** The steps from each column to the next one, whichever way their requests go. */
+  /** The wire segments between each column and the next, whichever way their requests go. */
   readonly #across: readonly (readonly Pair[])[]
   /** The wires within each column. */
   readonly #within: readonly (readonly Pair[])[]
@@ -124,7 +124,7 @@ class Search {
     return count
   }
 
-  /** A wire within a column is best if it leads to the next card below. */
+  /** Returns a penalty for the wires within a column, which is least if each leads to the card directly below. */
   #detours(index: number): number {
     const wires = this.#ranksOf(this.#within[index])
     const costs = wires.map(([from, to]) => 2 * (Math.abs(to - from) - 1) + (to < from ? 0.5 : 0))

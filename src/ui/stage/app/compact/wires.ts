@@ -1,4 +1,4 @@
-// Draws the wires of a compact map. They curve in the gutters, and pass columns in their lanes.
+// Draws the wires of a compact map. They curve between columns, and cross a column straight, in a gap between cards.
 import { groupBy } from '#engine/std/group-by'
 import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
 import { pointAt } from '../../layout/polyline'
@@ -14,7 +14,7 @@ const TIP = 8
 /** How far a wire within a column may swing out. */
 const REACH_MAX = 38
 const PORT_PITCH = 7
-/** The space between the outermost port and the corner of its card. */
+/** The least distance between a wire's end and the corner of its card. */
 const PORT_INSET = 11
 /** A vertical wire is near the left end of its cards, because a badge may be on the right. */
 const VERTICAL_INSET = 34
@@ -23,7 +23,7 @@ type Route = readonly string[]
 type CardSide = 1 | -1
 
 interface Stops extends Untangled {
-  /** The rectangles of the cards and lanes. A lane has no height. */
+  /** The rectangles of the cards, and of the gaps (lanes) in which wires cross a column. A lane has no height. */
   readonly stops: ReadonlyMap<string, Rect>
 }
 
@@ -54,7 +54,7 @@ export function drawWires(
   )
 }
 
-/** Returns each route's path, by its joined ends. */
+/** Returns each wire's path, by the key `from,to`. */
 function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops) {
   const at = (id: string) => stops.get(id)!
   const byColumn = groupBy(cards.values(), ({ x }) => x)
@@ -64,7 +64,7 @@ function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops)
     const [a, b] = [at(route[0]!), at(route[1]!)]
     return a.x === b.x && cardsBetween(a, b) === 0
   }
-  // A wire within a column goes around on the right, where no Service is, unless the left is free.
+  // A wire within a column loops out on the right, away from the Service icons. In the first column it loops left.
   const sideOf = (id: string, other: string): CardSide =>
     (Math.sign(at(other).x - at(id).x) as CardSide) || (at(id).x === columns[0]!.x ? -1 : 1)
   const portOf = portsOf(
@@ -140,7 +140,7 @@ function firstFree(spots: readonly Point[], width: number, cards: readonly Rect[
   return spots.find((spot) => !cards.some((card) => overlaps(card, labelBox(spot, width))))
 }
 
-/** Returns the places beside a vertical wire, or before another's end, and those on a call's wire. */
+/** Returns candidate positions for a wire's note: on a call's wire, beside a vertical wire, or near a wire's end. */
 function noteSpots(link: MapLink, points: Polyline, width: number): readonly Point[] {
   const onWire = spotsOnCall(link, points)
   const [start, end] = [points[0]!, points.at(-1)!]
@@ -153,7 +153,7 @@ function noteSpots(link: MapLink, points: Polyline, width: number): readonly Poi
   return [...onWire, ...spots]
 }
 
-/** Returns a place for a failure's word near a wire's end, or else on the target's lower edge. */
+/** Returns where to label a wire's failing requests: near the wire's end, or else on the target's lower edge. */
 function failureSpot(target: Rect, end: Point, cards: readonly Rect[]): Point {
   const x = end.x + (end.x > target.x ? 1 : -1) * (FAILURE_WIDTH / 2)
   const spots = [17, -17].map((dy) => ({ x, y: end.y + dy }))

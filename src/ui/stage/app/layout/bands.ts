@@ -9,7 +9,7 @@ const PADDING = 12
 const HEADING = 20
 export const BAND_GAP = 12
 
-/** Returns the space that a band needs for its frame. */
+/** Returns the padding above and below some cards for a Helm release's frame. It is 0 if none is in a release. */
 export function bandInsets(cards: readonly MapCard[]): { top: number; bottom: number } {
   const isFramed = cards.some(({ release }) => release)
   return isFramed ? { top: HEADING + PADDING, bottom: PADDING } : { top: 0, bottom: 0 }

@@ -39,7 +39,7 @@ const PLANS: readonly (readonly ColumnSpec[])[] = [
   ],
 ]
 
-/** Replaces the second plan if routes would share a column with the Services that they fan out to. */
+/** Replaces `PLANS[1]` if the map has routes such as HTTPRoutes, which shouldn't share a column with their Services. */
 const ROUTES_APART: readonly ColumnSpec[] = [
   ENTRIES,
   { ...WORKLOADS, roles: ['service', 'workload'], width: [246, 440], gutter: [40, 200] },

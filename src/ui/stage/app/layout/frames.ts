@@ -12,7 +12,7 @@ export const FRAME_INSETS = { top: HEADING_HEIGHT + 6, bottom: 8 }
 export const FRAME_GAP = 8
 /** The space between the frames and the stage's sides. It is less than a release's frame leaves. */
 export const FRAME_MARGIN = 2
-/** The least width of a stage with a column beside the frames, and what attachments add to it. */
+/** The stage width needed for a Visitors column beside the frames, and the extra for attachments such as Secrets. */
 const OUTER_COLUMN_NEEDS = { width: 640, attachments: 154 }
 /** The parts of a heading that usually have text, at its left and right end. */
 const HEADING_TEXT = { left: 280, right: 180 }

@@ -2,7 +2,7 @@
 import type { Point, Rect } from '../../../base/rect'
 import { boundsOf } from '../../../base/rect'
 
-/** Selects a card's column. `group` cards are in a grid above the columns. */
+/** Selects a card's column. A `group` card, which expands a namespace or an app, is in a grid above the columns. */
 export type CardRole =
   'visitors' | 'user' | 'entry' | 'service' | 'workload' | 'attachment' | 'group'
 
@@ -59,13 +59,13 @@ export interface Placement extends Size {
   readonly cards: ReadonlyMap<string, Rect>
   /** The frames, by namespace. */
   readonly frames: ReadonlyMap<string, Rect>
-  /** The fences, by the id of the workload inside. */
+  /** The outline (fence) around each workload that a NetworkPolicy selects, by the workload's id. */
   readonly fences: ReadonlyMap<string, Rect>
-  /** The links of the policies whose card is a line of text inside a fence. They get no wire. */
+  /** The links of the NetworkPolicies that are shown as text inside their workload's outline. They get no wire. */
   readonly signs: readonly MapLink[]
-  /** Whether the fences without a sign have room for a line of text. */
+  /** Whether the NetworkPolicy outlines of workloads that aren't in `signs` have room for a line of text. */
   readonly hasFenceTexts: boolean
-  /** The heading of the shelf. Undefined unless there are both related and unrelated cards. */
+  /** The heading “Other objects”, above the grid of unconnected cards. Undefined if the map needs no such heading. */
   readonly shelf?: Rect | undefined
 }
 
@@ -79,7 +79,7 @@ export interface MapWire {
   readonly points: readonly Point[]
   /** The center of the rate's label. Undefined if the wire has no rate, or no room for it. */
   readonly labelAt?: Point | undefined
-  /** The center of a failure's word. Undefined if there is no room clear of the cards. */
+  /** The center of the label for failing requests. Undefined if there is no room clear of the cards. */
   readonly failureAt?: Point | undefined
   /** The center of the link's note. Undefined if it has none, or there is no room for it. */
   readonly noteAt?: Point | undefined

@@ -25,8 +25,8 @@ export function neighborsIn(pairs: readonly Pair[]): Neighbors {
 export const endsOf = ({ from, to }: { from: string; to: string }): Pair => [from, to]
 
 /**
- * Sorts the cards from the entry to the data: a card follows those through which requests reach it,
- * and connected cards are adjacent. Ties keep the input's order.
+ * Sorts the cards in the direction of requests, such as Ingress, Service, workload, database. Connected cards are
+ * adjacent, and ties keep the input's order.
  */
 export function orderCards({ cards, links, calls }: AppMap): readonly MapCard[] {
   const directed = links.filter((link) => carriesRequests(link) || link.type === 'owner')

@@ -22,7 +22,7 @@ import { BODY_PADDING, HEADER_HEIGHT, POD_PITCH_MIN } from './pod-rows'
 interface Density {
   /** The height for a Deployment's ReplicaSets and pods. With 0, they still get one line. */
   readonly body: number
-  /** The gap between the cards of the spine. */
+  /** The vertical gap between the cards in the workloads' column. */
   readonly gap: number
 }
 
@@ -40,9 +40,9 @@ const DENSITIES: readonly Density[] = [
   { body: 0, gap: 6 },
 ]
 const hasFenceTexts = ({ gap }: Density) => gap > 10
-/** The density of a map that has to scroll anyway. */
+/** The card heights and gaps for a map that has to scroll anyway. */
 const SCROLLING = DENSITIES[3]!
-/** With more cards than this in its spine, a map scrolls at the density `LONG`. */
+/** With more cards than this in the workloads' column, a map scrolls and uses the small sizes of `LONG`. */
 const SHORT_SPINE_MAX = 24
 const LONG = DENSITIES[6]!
 
@@ -57,19 +57,19 @@ const ONE_LINE = 24
 export const VISITORS_HEIGHT = 76
 const FLAT_VISITORS_WIDTH_MIN = 250
 const SIGN_HEIGHT = 20
-/** The height of a sign that has its policy's name on a line of its own. */
+/** The height of a NetworkPolicy's text below its workload, if the policy's name has a line of its own. */
 export const TITLED_SIGN_HEIGHT = 35
 export const SHELF_HEADING = 26
 const GRID_GAP = 10
-/** With more unrelated workloads than this, they move from the spine to the shelf. */
+/** With more unconnected workloads than this, they move from the workloads' column to a grid below the map. */
 const LONE_WORKLOADS_MAX = 3
-/** How far below a workload's top edge its satellites line up. */
+/** At most how far below a workload's top edge its related cards, such as its Service, are centered. */
 const ANCHOR_MAX = 48
 /** The column to the left of the namespaces' frames, and where those then begin. */
 const OUTER_COLUMN: RoleColumn = { x: MARGIN, width: 144, roles: ['visitors', 'user'] }
 const OUTER_WIDTH = 174
 
-/** The parts of the map that don't depend on the density. */
+/** The parts of the layout that don't depend on the choice of card heights and gaps. */
 interface Plan {
   readonly columns: readonly RoleColumn[]
   readonly bands: readonly Band[]
@@ -79,7 +79,7 @@ interface Plan {
   readonly small: ReturnType<typeof smallFrames>
   readonly related: Neighbors
   readonly shelved: readonly MapCard[]
-  /** The sign of each fenced workload. Undefined unless it has one policy, all to itself. */
+  /** By workload that NetworkPolicies select: the policy's link if it is the only one and selects nothing else. */
   readonly fenced: ReadonlyMap<string, MapLink | undefined>
   readonly called: ReadonlySet<string>
 }
@@ -91,7 +91,7 @@ interface Band extends Pick<Plan, 'fenced' | 'called'> {
   readonly insets: ReturnType<typeof bandInsets>
   readonly namespace: MapSection['namespace']
   readonly neighbors: Neighbors
-  /** The shortest path from the spine to each card. A card without one has no entry. */
+  /** The shortest chain of links from the workloads' column to each card. An unreachable card has no entry. */
   readonly paths: ReadonlyMap<string, readonly string[]>
 }
 
@@ -100,7 +100,7 @@ interface Frame extends Size {
   readonly margin?: number | undefined
 }
 
-/** Places every card, with each workload filling its slot. */
+/** Places every card. Each workload gets its full reserved height, which `shrinkCards` later fits to its pods. */
 export function placeCards(map: AppMap, frame: Frame): Placement {
   const plan = planMap(map, frame.width)
   const unbounded = { width: frame.width, height: Number.POSITIVE_INFINITY }
@@ -155,7 +155,7 @@ function planMap(map: AppMap, width: number): Plan {
   return { ...plan, bands: sections.flatMap((section) => planBands(section, map.links, plan)) }
 }
 
-/** The first and the last band of a namespace have the room for its frame. */
+/** Splits a namespace into horizontal bands, one per Helm release. The first and last get padding for its frame. */
 function planBands(
   { namespace, cards }: MapSection,
   links: readonly MapLink[],
@@ -344,7 +344,7 @@ function placeSpine(
     const isTitled = fenced.get(card.id) && body > LONG.body
     const outer = height + (isTitled ? TITLED_SIGN_HEIGHT : hasText ? SIGN_HEIGHT : 0)
     const count = Math.max(0, ...satellites.map((bySpine) => bySpine.get(card.id)?.length ?? 0))
-    // The extra height that would keep the card's satellites beside it.
+    // The extra height needed to keep the card's related cards, such as its ConfigMaps, level with it.
     const slack = Math.max(0, count * (TWO_LINES + 12) - outer - gap)
     return { id: card.id, height, outer, slack }
   })
@@ -377,8 +377,8 @@ function placeSpine(
 }
 
 /**
- * Sorts a column's cards by their anchor: the mean height of their neighbors toward the spine.
- * Without any, an attachment goes to the bottom, and another card to the top.
+ * Sorts a column's cards by the mean y of their neighbors on the side of the workloads' column. Without such neighbors,
+ * an attachment such as a ConfigMap goes to the bottom, and any other card to the top.
  */
 function sortSatellites(
   { paths, neighbors }: Band,
@@ -405,7 +405,7 @@ function sortSatellites(
     .sort((a, b) => a.anchor - b.anchor || a.chain.localeCompare(b.chain))
 }
 
-/** Shrinks workloads from their slots to the given heights, along with their fences. */
+/** Shrinks workloads from their reserved heights to the given heights, along with their NetworkPolicy outlines. */
 export function shrinkCards(
   placement: Placement,
   heights: { readonly [id: string]: number },

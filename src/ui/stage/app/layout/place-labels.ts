@@ -14,7 +14,7 @@ export const RATE_WIDTH = 36
 export const FAILURE_WIDTH = 88
 export const NOTE_CHARACTER_WIDTH = 6.6
 const HEIGHT = 16
-/** The distance between a label and its wire, which leaves room for the dots. */
+/** The distance between a label and its wire, which leaves room for the moving dots that show requests. */
 const CLEARANCE = 4
 /** The shares of a call's length at which its note may stand on the wire, the best first. */
 const NOTE_STEPS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
@@ -36,7 +36,7 @@ function spotsBeside(path: Polyline, width: number): readonly Point[] {
   })
 }
 
-/** Returns the places for a note on its own wire. Only a call has any, because calls share their ends. */
+/** Returns positions for a note on the wire itself. Only a call has any, because several calls may share an end. */
 export function spotsOnCall({ type }: MapLink, path: Polyline): readonly Point[] {
   const steps = type === 'call' ? NOTE_STEPS : []
   return steps.map((step) => pointAt(path, step)).map(({ x, y }) => ({ x, y }))
@@ -74,7 +74,7 @@ export function placeLabels(
     )
   }
   const placeCounts = (path: Polyline) => {
-    // A failure's word is wider than a gutter, so it may also go below or above the Service.
+    // The label for failures is wider than the gap between columns, so it may also go below or above the Service.
     const end = path.at(-1)!
     const nearEnd = [32, -32].map((dy) => ({ x: end.x - FAILURE_WIDTH / 2, y: end.y + dy }))
     const failureAt = findFree([...spotsBeside(path, FAILURE_WIDTH), ...nearEnd], FAILURE_WIDTH)

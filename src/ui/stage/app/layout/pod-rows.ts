@@ -17,7 +17,7 @@ export const NAMED_WIDTH_MIN = 76
 /** A narrower pod has little room for its workload's name. */
 const READABLE_WIDTH_MIN = 100
 const TILE_PITCH = 25
-/** The number of tiles whose room the count of the remaining pods takes. */
+/** The width, in tiles, of the `+12` label that counts the pods that don't fit. */
 const REST_TILES = 2
 
 export type RowItem = { readonly rect: Rect } & (
@@ -33,8 +33,8 @@ export interface RowsLayout {
 }
 
 /**
- * Lays out a workload's rows with room for the third of its pods that a dead worker leaves behind.
- * If that room would cost the names of the others, those pods get tiles at the end of the line.
+ * Lays out a workload's pods with room for a third more, since a dead node's pods remain beside their replacements. If
+ * that room would leave the pods too narrow for their names, the extra pods become tiles at the end of the line.
  */
 export function layOutRows(rows: readonly WorkloadRow[], slot: Size): RowsLayout {
   const [row] = rows
@@ -60,9 +60,9 @@ export function layOutRows(rows: readonly WorkloadRow[], slot: Size): RowsLayout
 }
 
 /**
- * Fits rows of at least `cellsMin` cells into a slot. As pods are added, they share lines, then
- * become tiles, and finally the rest is only counted. The labels go if that saves the pods' names,
- * or they don't fit.
+ * Fits pods into a card, with room for at least `cellsMin` in each row. As pods are added, they share lines, then
+ * become tiles, and finally the rest is only counted. The ReplicaSet and Job labels are dropped if they don't fit, or
+ * if that leaves room for the pods' names.
  */
 function fitRows(labeled: readonly WorkloadRow[], slot: Size, cellsMin: number) {
   const room = slot.height - HEADER_HEIGHT - BODY_PADDING

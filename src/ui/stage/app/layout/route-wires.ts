@@ -14,11 +14,11 @@ import { THREE_LINES } from './place-cards'
 import { placeLabels } from './place-labels'
 
 const LANE_PITCH = 5
-/** The distance between a column and the nearest lane, which leaves room for a fence. */
+/** The distance between a column and the nearest vertical wire, which leaves room for a NetworkPolicy's outline. */
 const LANE_INSET = 9
 /** A wire ends at least this far from the corners of a card. */
 const PORT_INSET = 13
-/** Steeper curves would be hard to tell apart, so such wires use lanes. */
+/** Steeper curves would be hard to tell apart, so such wires are drawn with right angles. */
 const CURVE_SLOPE_MAX = 6
 const CURVE_SEGMENTS = 16
 const CORRIDORS_MAX = 4
@@ -34,7 +34,7 @@ export function runsAlong(a: Rect, b: Rect): boolean {
   )
 }
 
-/** Routes every link but the signs. Wires with the same start, or the same end, may merge. */
+/** Routes every link except NetworkPolicies that are shown as text. Wires with the same start or end may merge. */
 export function routeWires(placement: Placement, links: readonly MapLink[]): AppLayout {
   const cards = [...placement.cards.values()]
   const fences = [...placement.fences]
@@ -101,7 +101,7 @@ function portY(card: Rect, other: Rect): number {
 
 const sideToward = (card: Rect, x: number) => (x < card.x ? card.x : card.x + card.width)
 
-/** Returns the lanes of the gutter on the left of a column, from the middle outward. */
+/** Returns the x positions for vertical wires in the gap to the left of a column, from the middle outward. */
 function lanesOf({ columns, width }: Placement, index: number): readonly number[] {
   const [before, after] = [columns[index - 1], columns[index]]
   const left = before ? before.x + before.width + LANE_INSET : Math.max(2, after!.x - 2 * MARGIN)
@@ -119,7 +119,7 @@ function* candidates(placement: Placement, link: MapLink): Generator<Polyline> {
   const columnOf = (card: Rect) => placement.columns.findIndex(({ x }) => x === card.x)
   const [from, to] = [columnOf(a), columnOf(b)]
   const down = centre(b).y > centre(a).y ? 1 : -1
-  // A wire ends below a fence, so that it doesn't cross the fence's text.
+  // A wire ends below a workload's NetworkPolicy outline, so that it doesn't cross the text inside the outline.
   const bottomOf = (id: string) => {
     const { y, height } = placement.fences.get(id) ?? placement.cards.get(id)!
     return y + height

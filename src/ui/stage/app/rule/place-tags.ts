@@ -1,5 +1,5 @@
-// Places the labels of a marked rule on their cards and wires. Unlike a wire's note, a label is never
-// left out: where no place is free, it takes the one that covers least.
+// Places the labels that explain a highlighted Ingress, route or NetworkPolicy rule on their cards and wires. No label
+// is left out for lack of room: if no position is free, it takes the one that covers least.
 
 import { inflate, type Point, type Rect } from '../../../base/rect'
 import { pointAt } from '../../layout/polyline'
@@ -9,11 +9,11 @@ import { FAILURE_WIDTH, labelBox, RATE_WIDTH } from '../layout/place-labels'
 const LINE_HEIGHT = 14
 const BORDER = 2
 const WIDTH_MAX = 220
-/** Shares of a wire's length, the best first. Wires to one Service meet towards their ends. */
+/** Where along a wire to try a label, best first. The middle is best, since wires to one Service meet at their ends. */
 const WIRE_STEPS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9]
-/** What a pixel costs that a label covers of another label, compared with one of a card. */
+/** The penalty for each pixel of another label that a label covers. A pixel of a card costs 1. */
 const LABEL_COST = 4
-/** What a pixel of another labeled wire's length costs, which the label would seem to belong to. */
+/** The penalty for each pixel of another labeled wire that a label covers, since it would seem to label that wire. */
 const WIRE_COST = 8
 /** What a pixel of distance from the card or wire costs. */
 const DISTANCE_COST = 12

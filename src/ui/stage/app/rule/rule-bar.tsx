@@ -21,7 +21,7 @@ import { hidesExplanations, spoilersOf, spoilersStore } from '../../../session/t
 import { markRule } from '../../../session/view/direction-state'
 import { rulePartsStore } from './rule-state'
 
-/** Names the marked rule below App's picture, and publishes its parts for the cards and wires. */
+/** Describes the highlighted Ingress, route or NetworkPolicy rule below the App view, and fills `rulePartsStore`. */
 export default function RuleBar({ rule }: { readonly rule: RuleMark }) {
   const page = usePage()
   const [object] = useTargetObjects(rule.objects)

@@ -1,10 +1,10 @@
 import type { RuleMarks, RulePart } from '../../../kinds/graph/rule-marks'
 import { pageStore } from '../../../session/owners/stores'
 
-/** The marked rule's parts. Its bar computes them, so that nothing is loaded without a mark. */
+/** The cards and wires of the highlighted rule. `RuleBar` computes them, so that code loads only when it is needed. */
 export const rulePartsStore = pageStore<Pick<RuleMarks, 'parts'>>(() => ({ parts: {} }))
 
-/** Takes the ID of a node or an edge. Undefined unless a rule about it is marked. */
+/** Returns how the highlighted Ingress, route or policy rule affects a card or wire. Undefined if it doesn't. */
 export const useRulePart = (id: string): RulePart | undefined =>
   rulePartsStore.use(({ parts }) => parts[id])
 

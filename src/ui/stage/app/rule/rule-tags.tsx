@@ -8,7 +8,7 @@ import { rulePartsStore } from './rule-state'
 const FONT_SIZE = 12
 const PADDING = 12
 
-/** The marked rule's labels. Screen readers get them from the cards and wires themselves. */
+/** The labels on the cards and wires of the highlighted rule. Screen readers get the text from the cards and wires. */
 export default function RuleTags({ layout }: { readonly layout: AppLayout }) {
   const { parts } = rulePartsStore.use()
   const places = useMemo(() => {
