@@ -17,13 +17,13 @@ const NO_TARGET = "Drop a call on a Service that the workload doesn't call yet."
 interface Drag {
   readonly start: Point
   readonly end: Point
-  /** The card under the pointer, and its Services. Undefined unless it has one to call. */
+  /** The card under the pointer, and its Services. Undefined unless the workload can call one of them. */
   readonly target?: { readonly box: DOMRect; readonly services: readonly GraphNode[] } | undefined
 }
 
 /**
- * The handle that the user drags from a stand-in to a Service. A click opens Add a call, which the
- * keyboard reaches in the card's menu. Mount it beside the card, in its React Flow node.
+ * The handle that the user drags from a stand-in's workload to a Service, so that the workload calls it. A click opens
+ * the dialog "Add a call", which is also in the card's menu. Mount it beside the card, in its React Flow node.
  */
 export function CallHandle({ node }: { readonly node: GraphNode }) {
   const page = usePage()

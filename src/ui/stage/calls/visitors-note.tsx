@@ -21,7 +21,7 @@ interface Props {
   readonly down: readonly string[] | undefined
 }
 
-/** The Visitors card's note on what visits don't show: Services that are down, or else gray calls. */
+/** The Visitors card's note on what the visits don't reveal: Services that are down, or else unsimulated calls. */
 export default function VisitorsNote({ stream, answered, allSucceed, down, isOpen }: Props) {
   // The card mounts a new note for each outage. Only later visits show that the front page works.
   const [answeredBefore] = useState(answered)

@@ -79,7 +79,7 @@ export function ComponentChip({ machine, id, status, hasCrown }: Props) {
   )
 }
 
-/** Returns the sentences about a component's unsimulated settings. Undefined if it has none. */
+/** Returns the notice about a component's settings that aren't simulated. Undefined if it has no such settings. */
 function useNotice(machine: string, component: ComponentId): string | undefined {
   const { lab } = useSession()
   return useSyncExternalStore(lab.subscribe, () => {

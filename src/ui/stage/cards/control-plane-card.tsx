@@ -24,7 +24,7 @@ export function useControlPlaneText(): string {
 /** The width of the card's icon and padding. */
 const TEXT_SPACING = 44
 
-/** The card for a real cluster's control plane. What is between it and the client is unknown. */
+/** The card for a real cluster's control plane. The page can't know whether a load balancer is in front of it. */
 export const ControlPlaneCard = memo(function ControlPlaneCard() {
   const text = useControlPlaneText()
   const { apiEndpoint, magnification } = useStageContext().layout

@@ -27,7 +27,7 @@ export const ClientCard = memo(function ClientCard({ id }: { readonly id: string
   )
 })
 
-/** Stands for the user on the machine that the terminal runs on. */
+/** The tag "You" on the card of the machine that the user's terminal runs on. */
 export function YouTag() {
   return (
     <b

@@ -63,7 +63,7 @@ export default function EntryCards() {
 
 const BAR_WIDTH_MAX = 760
 
-/** Below the workers, the opened card widens in its own line, so that it covers no machine. */
+/** Returns the style of the opened Visitors card. It grows sideways, so that it covers none of the workers above it. */
 function openedAsBar({ width, magnification: m }: StageLayout, card: Rect): CSSProperties {
   const bar = Math.min(BAR_WIDTH_MAX * m, width - 2 * EDGE_MARGIN)
   const x = Math.min(card.x, width - EDGE_MARGIN - bar)
@@ -72,7 +72,7 @@ function openedAsBar({ width, magnification: m }: StageLayout, card: Rect): CSSP
 
 const OVERVIEW_SIZE = { width: 290, height: 24 }
 
-/** Above the overview's canvas, the card keeps a readable size at any zoom. */
+/** The Visitors card in the zoomed-out overview. It floats above the canvas, and keeps its size at any zoom. */
 function OverviewVisitors({ rect }: { readonly rect: Rect }) {
   const { x, y, zoom } = useViewport()
   const left = centre(rect).x * zoom + x - OVERVIEW_SIZE.width / 2

@@ -31,7 +31,7 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
   if (!entryPoint) return null
   const { kind, namespace, name, address, backends } = entryPoint
   const host = hostOf(entryPoint)
-  // A host of its own says more than the name.
+  // If no other Ingress or Gateway has this host name, the card shows it in place of the object's name.
   const isOwnHost =
     host !== address &&
     [...entryPoints.values()].every((one) => one === entryPoint || hostOf(one) !== host)
@@ -76,14 +76,14 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
 
 const hostOf = ({ urls, address }: EntryPoint) => urls[0]?.split('/')[0] ?? address
 
-/** A few words on why one of its routes is stuck. Undefined if none is, or if it has no address. */
+/** A few words on why a route of the Ingress or Gateway is stuck. Undefined if none is, or if it has no address. */
 function useProblem(entryPoint: EntryPoint | undefined): string | undefined {
   const diagnosis = diagnosisOf(useSession())
   return useDerived(() => {
     const textOf = (owner: string) => {
       const [kind = '', key = ''] = owner.split(' ')
       const entry = entryOf(diagnosis.get(), objectId({ kind, ...splitKey(key) }))
-      // An inherited cause is on the card where it begins.
+      // If the problem begins in another object, such as the route's Service, only that object's card shows it.
       return entry?.via ? undefined : stuckText(entry)
     }
     const owners = entryPoint?.address ? entryPoint.ruleOwners : []

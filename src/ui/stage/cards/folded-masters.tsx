@@ -1,4 +1,4 @@
-// On a phone, or above rows on a low stage, healthy masters share one card until the user opens it.
+// On a phone, or where the workloads' rows leave little height, healthy masters share one card until the user opens it.
 import './machine.css'
 import './components.css'
 import { ChevronDown, ChevronUp, Crown } from 'lucide-react'

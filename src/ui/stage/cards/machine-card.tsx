@@ -134,7 +134,7 @@ function Content({ facts, isAmongWorkers, detail = 1 }: Props & { readonly facts
   )
 }
 
-/** A state that doesn't fit beside the name begins the status line, unless it reports no trouble. */
+/** Prefixes the status line with a state, such as `Off`, that didn't fit beside the name, unless it is healthy. */
 function withState(
   status: MachineWords | undefined,
   state: MachineWords | undefined,

@@ -23,7 +23,7 @@ export function MachineComponents({ machine, rows, hasDots }: Props) {
   const etcd = useEtcd(machine.id)
   const isDeposed = useDeposed(etcd)
   const hidesFaults = spoilersStore.use(hidesMachineFaults)
-  // A single master's components have no standby from which to stand out.
+  // With a single master there are no standby instances, so its components aren't marked as leaders.
   const marksLeaders = useStageContext().layout.workerMasters?.length !== 1
   const member = machine.power === 'on' && etcd?.role !== 'down' ? etcd : undefined
   const statusOf = (id: ComponentId): ComponentStatus | undefined => {

@@ -1,4 +1,4 @@
-// The quiet facts of a machine's card, which appear only while they matter.
+// The minor details on a machine's card, such as etcd's term. Each appears only while it is relevant.
 
 import { PODS } from '#engine/api/resources'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
@@ -38,7 +38,7 @@ export function MachineNotes({ facts, detail }: Props & { readonly detail: numbe
   )
 }
 
-/** An etcd member's term while a leader can be elected, and in X-ray also its revision. */
+/** An etcd member's term, shown while etcd is disturbed but has a quorum. X-ray always shows term and revision. */
 function EtcdTerm({ id }: { readonly id: string }) {
   const isXrayOn = xrayStore.use((state) => state.on)
   const isSteady = useLab((state) => isEtcdSteady(state), [])

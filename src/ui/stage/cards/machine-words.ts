@@ -10,26 +10,26 @@ import { latencyText } from '../../marks/latency-text'
 import type { MachineFacts } from '../../marks/machine-hooks'
 
 export interface MachineWords {
-  /** Their forms, the longest first. */
+  /** Alternative wordings, the longest first. The card shows the first one that fits. */
   readonly texts: readonly string[]
   readonly tone: Tone
-  /** What the words report, as test ids. */
+  /** The `data-testid` values for the text, such as `pressure`. */
   readonly topics?: readonly string[]
 }
 
-/** What the page knows about a machine besides its view. */
+/** The facts for a machine's card that its `MachineView` lacks. */
 export interface MachineSignals {
   readonly heartbeat: Heartbeat | undefined
   /** The time since the last heartbeat, such as `50 s`. Undefined if it isn't known. */
   readonly silence: string | undefined
-  /** False while the API doesn't respond, so that it has no current belief. */
+  /** False while the API doesn't respond, so that the Node's current status is unknown. */
   readonly isApiAnswering: boolean
   readonly pressure: Pressure | undefined
   /** A fault that Kubernetes doesn't see, such as `slow disk`. */
   readonly hiddenFault: string | undefined
-  /** Its part in a lost quorum, an election or a change of leader. Undefined while those are steady. */
+  /** The text about a lost quorum, an election or a new leader on this machine. Undefined if there is none. */
   readonly leadership: MachineWords | undefined
-  /** Its side of a split. Undefined if its position shows that. */
+  /** The machine's side of a network partition. Undefined if the position of its card already shows that. */
   readonly side: string | undefined
   readonly isXrayOn: boolean
 }
@@ -55,7 +55,7 @@ export function physicalState({
     : words('amber', `Slow: ${latencyText(slowMicros)}`, 'Slow')
 }
 
-/** Returns what a machine's Node reports. Undefined if it is Ready for any pod. */
+/** Returns `NotReady`, `Cordoned` or `Tainted` for a machine's Node. Undefined if it is Ready and accepts any pod. */
 export function nodeState({
   ready,
   isJoining,
@@ -65,7 +65,7 @@ export function nodeState({
   return barrier && words('amber', barrier.type === 'cordoned' ? 'Cordoned' : 'Tainted')
 }
 
-/** Undefined for a healthy master, which needs no word. */
+/** Returns the state shown beside a machine's name, such as `Off` or `Ready`. Undefined for a healthy master. */
 export function machineState(
   { machine, view }: MachineFacts,
   signals: MachineSignals,
@@ -98,7 +98,7 @@ export function machineStatus(
   const isGone = view.physical === 'off' || view.physical === 'cut-off'
   const isSilent = isGone || !!view.disagreement || (isWorker && heartbeat === 'stopped')
   const silence = isSilent ? silenceStatus(facts, signals) : undefined
-  // A lost quorum or an expiring Lease comes first, and then a belief of the API that is wrong.
+  // A lost quorum or an expiring Lease has priority. Next is a Node status that contradicts the machine's real state.
   const former = isGone ? leadership : undefined
   if (former && (former.tone !== 'grey' || !view.disagreement)) return former
   if (silence) return silence
@@ -121,7 +121,7 @@ export function machineStatus(
   return { texts, tone, topics: ['barrier'] }
 }
 
-/** Says for how long a machine has been silent, and what the API believes. */
+/** Returns how long a machine has sent no heartbeat, and whether the API still reports its Node as Ready. */
 function silenceStatus(
   { machine, view }: MachineFacts,
   signals: MachineSignals,

@@ -15,7 +15,7 @@ import { useDetailFactor } from '../surface/zoom-level'
  */
 export type MountedParts = ReadonlyMap<string, number>
 
-/** `complete` is true if every card in the viewport is mounted, so that no canvas has to stand in. */
+/** `complete` is true if every card in the viewport is mounted, so that the overview canvas needn't paint any. */
 export const mountProgressStore = runStore<{ readonly complete: boolean }>(() => ({
   complete: true,
 }))

@@ -4,7 +4,7 @@ import { useSession } from '../../session/owners/contexts'
 import { useObject } from '../../session/sources/hooks'
 import { StageGroup } from '../stage-item'
 
-/** The outline of a worker of which only the Node is left. It holds the pods that are bound to it. */
+/** The card of a Node whose machine no longer exists. The pods that are bound to the Node are drawn inside it. */
 export function OrphanNodeCard({ id }: { readonly id: string }) {
   const node = useObject(useSession().cluster.nodes, id)
   if (!node) return null

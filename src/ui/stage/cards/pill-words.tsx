@@ -7,12 +7,12 @@ interface Props {
   /** The card's key in the layout's `trafficCards`. */
   readonly cardKey: string
   readonly icon: ReactNode
-  /** Stands before the name if there is room. */
+  /** Shown before the name if there is room. */
   readonly kind?: string | undefined
   readonly name: string
-  /** Follow the name, as far as they fit. */
+  /** Shown after the name, as many as fit. */
   readonly notes?: readonly string[]
-  /** The forms of the state at the card's end, the longest first. */
+  /** Alternative wordings of the state at the card's end, the longest first. */
   readonly states: readonly string[]
   readonly tone?: 'red' | 'amber' | undefined
 }
@@ -22,7 +22,7 @@ const PADDING = 18
 const ICON_WIDTH = 20
 const GAP = 6
 const NAME_FONT = { size: 13, weight: 600 }
-/** Trouble may shorten a name to this width. */
+/** To make room for a warning or an error, the name may be shortened down to this width. */
 const NAME_WIDTH_MIN = 44
 
 /** The line of a Service, an Ingress, a Gateway or a load balancer: its name, and then its state. */

@@ -97,7 +97,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
 const serviceTypeOf = ({ spec }: Service): string =>
   spec?.clusterIP === 'None' ? 'Headless' : (spec?.type ?? 'ClusterIP')
 
-/** The forms of why a Service is stuck, or of how many of `endpoints` are dead. Undefined if neither. */
+/** Returns wordings, longest first, of why a Service is stuck or how many endpoints are dead. Undefined if neither. */
 function useProblem(service: Service | undefined, endpoints: readonly ServiceEndpoint[]) {
   const diagnosis = diagnosisOf(useSession())
   return useDerived(

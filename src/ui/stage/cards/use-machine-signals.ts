@@ -1,4 +1,4 @@
-// Collects what a machine's card says besides the machine's own view.
+// Collects the facts for a machine's card that its `MachineView` lacks, such as heartbeats and leader changes.
 
 import { useSyncExternalStore } from 'react'
 import { traitsOf } from '#engine/lab/diagnosis/causes'
@@ -71,7 +71,7 @@ function useSilence(id: string | undefined): string | undefined {
         const renewTime = id && cluster.leases.get(`kube-node-lease/${id}`)?.spec?.renewTime
         if (!state || !renewTime || api.get().state !== 'answering') return undefined
         const age = state.time - (Date.parse(renewTime) - state.epochMs) * 1000
-        // A longer text would not fit beside what the API believes.
+        // Round down to whole seconds or minutes, because a longer text wouldn't fit beside "API says Ready".
         const unit = age < 60 * SECOND ? SECOND : 60 * SECOND
         return age < unit ? undefined : durationText(age - (age % unit))
       }),
@@ -83,7 +83,7 @@ function useSilence(id: string | undefined): string | undefined {
 function useLeadership(machine: MachineState): MachineWords | undefined {
   const session = useSession()
   const { layout } = useStageContext()
-  // A single master among the workers shows that it is off, or that its etcd is down.
+  // A single master drawn among the workers doesn't report a lost quorum: its card shows that it or its etcd is down.
   const namesQuorum = layout.workerMasters ? layout.workerMasters.length > 1 : !!layout.tiers
   const hasNames = layout.hasMasterNames || !!machine.runsWorkloads
   return useDerived(() => {
@@ -103,7 +103,7 @@ function useLeadership(machine: MachineState): MachineWords | undefined {
         machine.role === 'etcd'
           ? [{ ...etcdStatus(member || undefined, false), name: 'etcd' as const }]
           : componentsOn(session, machine)
-      // A dot doesn't say which component has stopped.
+      // If the card draws its components as unnamed dots, the text has to name the one that has stopped.
       const stopped =
         machine.power === 'on' && !hasNames && statuses.find(({ state }) => state === 'down')
       if (stopped)
@@ -127,7 +127,7 @@ function wordsOfMarks(
       texts: [`Lease expires in ${left}`, `Lease: ${left} left`, `Lease: ${left}`],
       tone: 'amber',
     }
-  // Two masters can have new leaders at once, so the words say which one.
+  // etcd's leader and a Lease can move to different masters at once, so the text names which of them moved here.
   const fresh = markOf('new')
   if (fresh)
     return { texts: [fresh.isEtcd ? 'new etcd leader' : 'new Lease holder', 'new'], tone: 'blue' }

@@ -23,7 +23,7 @@ const REASON_WIDTH_MIN = 90
 /** Wrapped words fill about this share of their lines. */
 const FILLED_SHARE = 0.8
 
-/** The room of the pods that have no node. It says why one of them is pending, or that there are no pods. */
+/** The area for pods that have no node. It shows why one of them is Pending, or that there are no pods. */
 export const WaitingCard = memo(function WaitingCard() {
   const { views, layout } = useStageContext()
   const { waiting, magnification: m } = layout
@@ -59,7 +59,7 @@ export const WaitingCard = memo(function WaitingCard() {
   )
 })
 
-/** `room` is the width of all its lines. If that is short, the reasons matter more than their count. */
+/** Why a pod is Pending. If the text is wider than `room`, all lines together, `0/3 nodes are available` is cut. */
 function Reason({ room }: { readonly room: number }) {
   const { cluster } = useSession()
   const { views } = useStageContext()

@@ -11,7 +11,7 @@ interface Props {
   readonly beside: CloseUp | undefined
 }
 
-/** The band of the stage that holds one close-up, or two side by side. In a narrow band they take turns. */
+/** The strip of the stage with one close-up, or two side by side. If it is narrow, a button switches between them. */
 export default function CloseUpBand({ open, beside }: Props) {
   const { kind } = open
   const [turnedFrom, setTurnedFrom] = useState<CloseUp>()

@@ -1,4 +1,4 @@
-// The cone that joins a close-up to its card.
+// The cone-shaped beam that joins a close-up to the card on the stage that it enlarges.
 import { type RefObject, useEffect, useRef } from 'react'
 import { centre, contains } from '../../base/rect'
 
@@ -51,7 +51,7 @@ interface Props {
   readonly peers?: string | undefined
 }
 
-/** Outlines the card, orders the frame by it, and draws the cone while the card is in view. */
+/** Outlines the card, sets the close-up's CSS `order` from the card's x, and draws the cone if the card is in view. */
 export function Cone({ frame, selectors, peers }: Props) {
   const ref = useRef<SVGPathElement>(null)
   useEffect(() => {
@@ -67,9 +67,9 @@ export function Cone({ frame, selectors, peers }: Props) {
     const measure = () => {
       const card = findCard(stage, selectors)
       outline(card ? [card, ...(peers ? stage.querySelectorAll(peers) : [])] : [])
-      // A cone that reached down to several chips would show in the gaps between their machines.
+      // For several etcd chips, span their whole machine cards. Otherwise the cone would show between the cards.
       const box = boundsOf(cards.map((each) => (peers && each.closest('[data-power]')) || each))
-      // Two frames stand in the order of their cards, so that their cones don't cross.
+      // Two close-ups appear in the same left-to-right order as their cards, so that their cones don't cross.
       if (box && frame.current) frame.current.style.order = `${Math.round(centre(box).x)}`
       const view = card?.closest('.surface')?.getBoundingClientRect()
       const frameBox = frame.current?.getBoundingClientRect()

@@ -35,7 +35,7 @@ export function useDoubleClick(): void {
         distance(event, lastTouch) < DOUBLE_TAP_PIXELS
       lastTouch = event.pointerType === 'touch' ? event : undefined
     }
-    /** Keeps the second click from the element under the pointer, and returns the card's action. */
+    /** Stops a second click from reaching the element under the pointer, and returns the card's close-up action. */
     const intercept = (event: MouseEvent) => {
       if (!lastClick.card || !(event.detail === 2 || isDoubleTap)) return undefined
       const [action] = closeUpActions(session, lastClick.card)

@@ -9,8 +9,8 @@ import { Arrow, Box } from './parts'
 const CELLS_MAX = 12
 const TAGS_MAX = 6
 /**
- * All text wraps. While the figure is too high for its frame, these parts are cut, in this order.
- * The steps' texts come last, because two close-ups side by side differ in those outcomes.
+ * While the figure is too tall for its frame, these parts are shortened or hidden, in this order. The steps' texts come
+ * last, because they are what differs when the user compares two close-ups.
  */
 const CUTS = ['value', 'remarks', 'rule', 'notes', 'steps']
 
@@ -20,7 +20,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** Draws what a field does, as the marked part of a close-up. */
+/** Draws what the highlighted manifest field does, as an outlined box in a close-up. */
 export function Figure({ figure, children }: Props) {
   const { field, value, meters, tags = [], sentence } = figure
   const isHidden = spoilersStore.use(hidesExplanations)

@@ -64,7 +64,7 @@ const SINGLE_KINDS: readonly CloseUp['kind'][] = ['api-server', 'etcd', 'cloud']
 const chipsOf = (component: string) => `.component[data-name="${component}"]`
 const selectorOf = (id: string) => `[data-subject=${JSON.stringify(id)}]`
 
-/** Returns the selectors of the cards that can stand for a close-up, the best one first. */
+/** Returns the CSS selectors of the stage's cards that a close-up may point at, the best one first. */
 function cardSelectors(
   { kind, machine }: CloseUp,
   { cardIds = [], isScript }: FrameLook,

@@ -1,4 +1,4 @@
-// The title line of the two components that elect a leader, and work on one object at a time.
+// Parts of the title line in the close-ups of components that elect a leader, such as the scheduler.
 import { use } from 'react'
 import type { KubeObject } from '#engine/api/object'
 import { distinctName } from '#engine/lab/explanations/distinct-names'

@@ -34,7 +34,7 @@ export function ObjectChooser({ kind, chosen, objects }: Props) {
   )
 }
 
-/** An object's name in a heading, with its namespace if a workload or a Service of another has that name too. */
+/** An object's name in a heading. It includes the namespace if a workload or Service elsewhere has the same name. */
 export function DistinctName({
   of,
 }: {

@@ -16,7 +16,7 @@ export interface FrameLook {
   readonly hue?: number
   /** Whether the frame is hatched, like a machine that is off. */
   readonly isOff?: boolean
-  /** Whether the controller runs in a pod, so that the cone never starts at a component. */
+  /** Whether the controller is a user's script in a pod, so that the close-up never points at a component. */
   readonly isScript?: boolean
   readonly cardIds?: readonly string[]
 }
@@ -32,7 +32,7 @@ interface FrameHandle {
 export const FrameContext = createContext<FrameHandle | undefined>(undefined)
 
 interface HeadingProps extends Omit<FrameLook, 'cardIds'> {
-  /** The cards that the cone may start at, the best one first. Defaults to the component's chip. */
+  /** The cards that the close-up may point at, the best one first. Defaults to the chip of its component. */
   readonly cards?: readonly Subject[]
   readonly children?: ReactNode
 }
@@ -49,8 +49,8 @@ export function Heading({ title, hue, isOff, isScript, cards = [], children }: H
 }
 
 /**
- * Returns the attribute that outlines a part, if the mark is one of `parts`. A mark without an item
- * covers all items, and likewise for containers and mounts.
+ * Returns the attribute that outlines an element if the highlighted manifest field, `mark`, is one of `parts`. A `mark`
+ * without an item matches every item, and likewise for containers and mount paths.
  */
 export function litBy<Part extends string>(
   mark: PicturePart<Part> | undefined,

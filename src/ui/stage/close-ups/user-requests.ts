@@ -5,7 +5,7 @@ import { storyStore } from '../../session/teaching/story-state'
 
 export const outcomeTones = { pending: 'amber', succeeded: 'green', failed: 'red' } as const
 
-/** Returns the time from which requests are shown. A lesson's setup appears only in Explain. */
+/** Returns the time from which requests are shown. Those of a lesson's setup show only while Explain is open. */
 export function useShownSince(): number {
   const isFollowing = storyStore.use(({ request }) => request !== undefined)
   return spoilersStore.use(({ startEndedAt }) => (isFollowing ? 0 : startEndedAt))

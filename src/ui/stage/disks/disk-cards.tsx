@@ -25,7 +25,7 @@ const CHOICES_MAX = 30
 /** A lower card has its name and its state in one line. */
 const TWO_LINES = 36
 
-/** The disks of the mounted workers, and those that no single worker has. */
+/** The cards of the disks of the workers that are rendered, and of the disks that belong to no single worker. */
 export function DiskCards({ mounted }: { readonly mounted: MountedParts }) {
   // A stable order keeps each element in place, so that a disk slides to its next worker.
   const cards = [...usePlacedDisks()].sort(([a], [b]) => (a < b ? -1 : 1))

@@ -22,7 +22,7 @@ export function placedDisksOf({ views, layout }: StageContextValue): PlacedDisks
 export function usePlacedDisks(): PlacedDisks {
   const stage = useStageContext()
   useValue(stage.views.disks)
-  // In rows, a disk follows its pod.
+  // In the layout with a row for each workload, a disk's position depends on its pod's.
   useValue<unknown>(stage.layout.rows ? stage.views.podIndex : stage.views.disks)
   return placedDisksOf(stage)
 }

@@ -35,7 +35,7 @@ function Content({ subject, autoscaler, width }: ContentProps) {
   const measured = useCapability('xray') ? loadText(report) : targetsText(autoscaler)
   const bounds = `${minReplicas} to ${maxReplicas}`
   const load = measured ?? `${bounds} replicas`
-  // Its next step matters more than its load, unless it has nothing to do.
+  // If only one fits, show the autoscaler's next step rather than the load, unless it has nothing to do.
   const loads = measured
     ? [measured, measured.replace(', target ', ' / '), measured.split(',')[0]!]
     : []

@@ -13,7 +13,7 @@ import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teac
 
 export type WorkerShares = { readonly [resource in Resource]: RequestShares }
 
-/** No worker is called full while the page hides why a pod is Pending. */
+/** Returns each pod's share of a worker's CPU and memory. `isFull` is false while the page hides explanations. */
 export function useRequestShares({ machine: { id }, node }: MachineFacts): WorkerShares {
   const session = useSession()
   return useDerived(() => {

@@ -16,8 +16,8 @@ const CURVE_OFFSET = 46
 const CURVE_SEGMENTS = 16
 
 /**
- * Whether a message flies between its machines. Apps' requests from outside use the link of the
- * user's computer, which is above the masters, so only the traffic plane draws them.
+ * Whether to animate a message. App requests are animated only between workers. Those from outside use the link of the
+ * user's computer, which is drawn above the masters, so they appear only on the Services' wires.
  */
 export function isMessageDrawn(
   { workers }: Pick<Stage['model'], 'workers'>,

@@ -30,7 +30,7 @@ interface FrameProps {
   readonly children?: ReactNode
 }
 
-/** The room of a namespace's objects. Only its heading takes pointer events. */
+/** The frame around a namespace's objects. Only its heading takes pointer events. */
 export default function NamespaceFrame({ name, rect, scale, columns, children }: FrameProps) {
   const style = rect && placedAt(rect, scale)
   const listed = useListed(subjectOfPath(`/api/v1/namespaces/${name}`))
@@ -56,7 +56,7 @@ export function NamespaceHeading({ name, columns, children }: Omit<FrameProps, '
   const namespace = useAll(cluster.namespaces).find(({ metadata }) => metadata.name === name)
   const limitRanges = useAll(cluster.limitRanges).filter(isIn(name))
   const quotas = useAll(cluster.resourceQuotas).filter(isIn(name))
-  // The page can't follow the kubeconfig of an attached cluster.
+  // On a real cluster, the page doesn't know the current namespace of the user's kubeconfig.
   const isCurrent = useLab(
     (lab) => !!lab && !lab.isInferred && (lab.kubectlNamespace ?? 'default') === name,
     [name],
@@ -119,7 +119,7 @@ function QuotaMeter({
   readonly width?: number | undefined
 }) {
   const { text = 'without limits', share = 0 } = tightestUsage(quota) ?? {}
-  // The figures are the API's, but the word would point at a challenge's cause.
+  // The usage is always shown, as the API has it, but the word "full" would give away the answer to a challenge.
   const isFull = !spoilersStore.use(hidesExplanations) && share >= 1
   const forms = isFull ? [`Quota: ${text}, full`, 'Quota: full'] : [`Quota: ${text}`, text]
   return (

@@ -173,7 +173,7 @@ export class CellAllocator {
     // If a worker fails, the others share its pods, though not quite evenly.
     const { lefts, bottoms } = layout.workerGrid
     const others = Math.max(1, lefts.length * bottoms.length - 1)
-    // A lesson's few pods need no spare room, which would often cost them their tiles.
+    // A lesson's layout reserves no spare cell for a few pods, because that would often force a smaller cell size.
     const spare = layout.tiers && livePods <= others + 1 ? 0 : 1
     this.#room = steadyRoom(this.#room, Math.max(maxPods, Math.ceil(livePods / others) + spare))
     this.#present = steadyRoom(this.#present, maxPods)
@@ -261,7 +261,7 @@ function cellsByPod(cells: readonly Cell[]): ReadonlyMap<string, Cell> {
 const isLasting = ({ pod }: StagePod): boolean =>
   !pod.metadata.deletionTimestamp && (pod.spec?.restartPolicy ?? 'Always') === 'Always'
 
-/** Cells shrink when they must, but grow again only when half of them are spare. */
+/** Returns the number of cells to plan for. It rises at once, but falls only when half of the cells are unused. */
 const steadyRoom = (room: number, needed: number): number =>
   2 * needed <= room ? needed : Math.max(room, needed)
 

@@ -15,7 +15,7 @@ interface Props {
   /** One cube, or one for each container. */
   readonly cubes: readonly CubeLook[]
   readonly name: string
-  /** Set if `name` is only the random end of a pod's name. Its start is in the text, but not drawn. */
+  /** The start of the pod's name, if `name` is only its random suffix. It is in the DOM, but hidden. */
   readonly nameStart?: string | undefined
   readonly status: PodStatusText
 }
@@ -64,7 +64,7 @@ export function CellLabel({ size, width, height, cubes, name, nameStart, status 
   )
 }
 
-/** In one line, the name yields its start to a status. Trouble takes its room, and then the cube's. */
+/** Fits a name and a status in one line by shortening the name. A warning may displace the name, and then the cube. */
 function shareLine(
   name: string,
   { texts, tone, isImplied }: PodStatusText,

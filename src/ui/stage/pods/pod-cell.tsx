@@ -33,7 +33,7 @@ interface Props {
   readonly timer?: LabTimer
   /** The pod's latest metrics. Undefined if there are none, or if the stage has too many pods. */
   readonly sample?: Sample
-  /** True if the picture names the pod's workload elsewhere. */
+  /** True if the stage names the pod's workload elsewhere, so that the cell can show only the pod's suffix. */
   readonly isOwnerKnown: boolean
   readonly showsRate: boolean
 }

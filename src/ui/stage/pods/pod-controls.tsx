@@ -14,7 +14,7 @@ import { subjectAt } from '../surface/surface-geometry'
 /** A pointer that moves less than this makes a click. */
 const DRAG_MIN_PX = 16
 
-/** The buttons that appear at a pod. */
+/** The delete button that appears at a pod on the stage. */
 export function PodControls({ subject }: { readonly subject: Subject }) {
   const session = useSession()
   const label = `Delete pod ${splitKey(subject.key).name}`

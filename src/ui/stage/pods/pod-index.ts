@@ -64,7 +64,7 @@ export interface StagePod {
   readonly mismatch?: 'api-only' | 'machine-only' | 'differs'
 }
 
-/** The part of a `StagePod` that both views draw. */
+/** The part of a `StagePod` that both arrangements of the stage, Machines and App, draw. */
 export type ShownPod = Pick<StagePod, 'pod' | 'view' | 'hue' | 'revision' | 'mark'>
 
 /**
@@ -224,7 +224,7 @@ class PodIndexer {
     else this.#resyncPods()
   }
 
-  /** Updates the pods whose volume wait, mark or facts have changed. */
+  /** Updates the pods whose wait for a volume, `PodMark` (such as `new`) or entry in `podFactsOf` has changed. */
   #syncDetails(): void {
     const changes = [
       [this.#volumeWaits, this.#volumeWaitSource.get()],

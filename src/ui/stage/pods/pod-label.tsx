@@ -12,7 +12,7 @@ import type { ShownPod } from './pod-index'
 import type { PodLoad } from './pod-status'
 import { isNew, isOld, statusOf } from './pod-status'
 
-/** Returns what the cell's one status may leave out. */
+/** Returns the notes for a pod's tooltip, such as its restarts, because its cell has room for only one status. */
 function marksOf(entry: ShownPod): readonly string[] {
   const { pod, view, revision, mark } = entry
   return [
@@ -69,7 +69,7 @@ interface Props {
   /** The cell's size in pixels. */
   readonly width: number
   readonly height: number
-  /** True if the picture names the pod's workload, so that a random suffix can stand for the pod. */
+  /** True if the stage names the pod's workload elsewhere, so that the cell can show only the pod's suffix. */
   readonly isOwnerKnown?: boolean
   /** Comes before the name, such as `dev/`. */
   readonly prefix?: string
@@ -90,7 +90,7 @@ export function PodLabel({ entry, isOwnerKnown, prefix = '', load, ...cell }: Pr
   )
 }
 
-/** Returns a cube for each lasting container. One that is ready stays solid beside one that isn't. */
+/** Returns a cube icon for each main container and sidecar. A ready container looks ready even if its pod isn't. */
 function cubesOf(entry: ShownPod): readonly CubeLook[] {
   const { pod, view } = entry
   const cube = cubeOf(view, isOld(entry))

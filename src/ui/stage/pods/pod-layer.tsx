@@ -62,7 +62,7 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   )
 }
 
-/** Returns whether the picture shows a cell's workload: by its row, or because there is only one. */
+/** Returns a test for whether a cell's workload is evident: the cell is in the workload's row, or there is only one. */
 function useNamedOwners(): (cell: Cell) => boolean {
   const { views, layout } = useStageContext()
   const only = useSyncExternalStore(views.chains.subscribe, () => {

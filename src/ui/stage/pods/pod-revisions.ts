@@ -107,7 +107,7 @@ function marksOfReplicaSets(
   for (const set of sets) {
     const id = `${set.metadata.uid} `
     const owner = controllerOf(set)
-    // A revision whose pods are refused makes the running ones old too.
+    // A ReplicaSet that wants pods counts even if it can't create any, so that the running pods are marked as old.
     if (!owner || !(templates.has(id) || set.spec?.replicas)) continue
     const revisions = byDeployment.get(owner.uid) ?? []
     revisions.push({ id, revision: revisionOf(set) })

@@ -9,11 +9,11 @@ import { MARK_LOOKS, STATE_LOOKS } from '../../marks/looks'
 import type { ShownPod } from './pod-index'
 
 export interface PodStatusText {
-  /** Its forms, the longest first. */
+  /** Alternative wordings, the longest first. The cell shows the first one that fits. */
   readonly texts: readonly string[]
   /** Undefined unless the status reports trouble. */
   readonly tone?: 'red' | 'amber' | undefined
-  /** True if the cube says the same, so that a cell of one line leaves the status out. */
+  /** True if the pod's cube icon already shows this status, so that a cell of one line leaves the text out. */
   readonly isImplied?: boolean
 }
 
@@ -23,7 +23,7 @@ export interface PodLoad {
   readonly evictedIn?: string | undefined
   /** The number of requests that wait in the pod. Undefined if it keeps up. */
   readonly queue?: number | undefined
-  /** The requests a second, or in App its node. It replaces a status that reports nothing. */
+  /** The pod's request rate, or its node in the App arrangement. It replaces a plain `Running`. */
   readonly note?: string | undefined
   readonly isThrottled?: boolean | undefined
   /** True while the page hides why a pod is gone. */
@@ -36,7 +36,7 @@ export const isOld = ({ revision }: ShownPod): boolean => revision?.latest === f
 export const isNew = (entry: ShownPod): boolean =>
   entry.mark !== undefined && entry.mark !== 'replaced' && !isOld(entry)
 
-/** The forms of the words that kubectl prints, where the stage has others or shorter ones. */
+/** The stage's wordings of a pod's status, the longest first. A status without an entry is shown as it is. */
 const WORDS: { readonly [word: string]: readonly string[] } = {
   Ready: ['Running'],
   Running: ['Running, not ready', 'not ready'],

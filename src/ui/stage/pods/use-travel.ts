@@ -6,12 +6,12 @@ import { prefersReducedMotion } from '../surface/reduced-motion'
 import type { Cell } from './cell-allocator'
 
 const TRAVEL = { duration: 550, easing: 'cubic-bezier(0.45, 0, 0.2, 1)' }
-/** More pods than this at once just appear. */
+/** If more pods than this are bound at once, they appear without an animation. */
 const TRAVELING_PODS_MAX = 12
 
 /**
- * Moves each pod that has just been bound from its socket to its cell. A pod from the waiting area
- * slides there by itself. Returns the ref for the layer of the cells.
+ * Animates each newly bound pod from its placeholder on the workload's card to its cell on a machine. A pod from the
+ * waiting area slides there without this hook. Returns the ref for the layer of the cells.
  */
 export function useTravel(visible: readonly { readonly cell: Cell }[]) {
   const session = useSession()

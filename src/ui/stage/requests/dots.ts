@@ -1,11 +1,11 @@
 // Samples the requests that the engine counted, as dots that travel along the wires.
 import type { RequestCount, RequestResult } from '#engine/lab/traffic/requests'
 
-/** The longest time that a dot takes for its leg. It doesn't depend on the leg's latency. */
+/** The longest time that a dot takes for one leg (client to server) of a request. It doesn't depend on the latency. */
 export const TRAVEL_MS = 2600
 /** The minimum interval between two dots to the same destination. */
 const INTERVAL_MS = 430
-/** At rest, an update has a whole second's requests, so a further dot starts this much later. */
+/** In a quiet cluster, one update covers a whole second of requests, so a second dot starts this much later. */
 const DELAY_MS = 500
 const DOTS_MAX = 60
 

@@ -65,7 +65,7 @@ export function placeFailureMarks(
     const isCovering = taken.some((other) => overlaps(other, rect))
     const corner = { x: point.x - CROSS_SIZE / 2, y: point.y - CROSS_SIZE / 2 }
     const cross = { ...corner, width: CROSS_SIZE, height: CROSS_SIZE }
-    // A card that is down says so itself.
+    // Among many wires, omit "timed out" and the like unless an end is selected: the target's card shows the outage.
     const isQuiet = edge.crowded?.ends.every((end) => !sameSubject(selection, end)) ?? false
     const isHidden = isCovering || (isQuiet && (isPartial || UNANSWERED.includes(outcome)))
     if (isQuiet && isPartial && marks.some((mark) => overlaps(mark.cross, cross))) continue

@@ -15,8 +15,8 @@ import { legLocatorOf } from './link-timeouts'
 const NO_COUNTS: readonly RequestCount[] = []
 
 /**
- * A function that renames the caller of the user's own requests while the visitors come from inside, so that no
- * wire leaves their card for such a request.
+ * A function that changes the caller of the user's own requests from `internet` to `you` while the visitors come from
+ * inside the cluster. Otherwise such a request would get a wire from the Visitors card.
  */
 const ownCallerOf = perSession((session) => {
   const sources = [session.lab, visitorsOf(session), visitorChoiceStore(session)]

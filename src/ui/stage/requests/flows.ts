@@ -2,19 +2,19 @@
 import type { RequestCount, RequestOutcome, RequestResult } from '#engine/lab/traffic/requests'
 import type { StageEdge, SurfaceGeometry } from '../surface/surface-geometry'
 
-/** A failure that a leg caused itself, and its position on the leg's last edge. */
+/** A failure that began on this leg (client to server) of a request, and where to draw it on the leg's last wire. */
 export interface RequestFailure {
   readonly word: string
   /** Replaces `word` where there is room. Undefined if there is no more to say. */
   readonly phrase?: string
-  /** `fence` is the edge's `deniedAt`, or else its end. */
+  /** `fence` is the point where a NetworkPolicy drops the request: the wire's `deniedAt`, or else its end. */
   readonly at: 'start' | 'fence' | 'end'
   /** Undefined if the stage must not reveal the cause. */
   readonly outcome?: RequestOutcome
 }
 
 export interface LocatedLeg extends RequestResult {
-  /** True if the leg timed out on the links of its caller's machine. */
+  /** True if the request timed out because the network of the caller's own machine is slow or cut off. */
   readonly failsAtCaller?: boolean
 }
 
@@ -77,7 +77,7 @@ export function legPath(
   return { edges, failure: { word, phrase, outcome, at: outcome === 'denied' ? 'fence' : 'end' } }
 }
 
-/** In a compact map, a failed DNS lookup is drawn at the caller, because its target may be healthy. */
+/** Among many wires, a failed DNS lookup is drawn at the caller, because the target may be healthy. */
 export const failurePlace = (
   { at, outcome }: RequestFailure,
   { crowded }: StageEdge,

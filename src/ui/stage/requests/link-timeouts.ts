@@ -1,5 +1,5 @@
-// Moves a timeout from its destination to the machine whose network is slow or cut off. Such requests
-// are still drawn after the repair, when the diagnosis is `ok` again.
+// Draws a timeout at the machine whose network is slow or cut off, and not at the request's destination. This can't
+// rely on the diagnosis, which is `ok` again after a repair while the timed-out requests are still drawn.
 import { recentSeconds } from '#engine/lab/state'
 import type { RequestResult } from '#engine/lab/traffic/requests'
 import { SECOND } from '../../base/time'
@@ -10,10 +10,10 @@ import { derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesMachineFaults, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import type { LocatedLeg } from './flows'
 
-/** After a repair, requests still time out, and then count as recent. */
+/** How long a repaired machine still counts as cut off, because its timeouts are still among the recent requests. */
 const AFTERMATH = 2 * recentSeconds * SECOND
 
-/** A function that cuts a leg short if it timed out on the links of the machine where it began. */
+/** A function that ends a request's drawn path at its source machine, if that machine's network made it time out. */
 export const legLocatorOf = perSession((session) => {
   const { lab, cluster, page } = session
   const lastFaultAt = new Map<string, number>()
@@ -36,7 +36,7 @@ export const legLocatorOf = perSession((session) => {
         const { entry, caller } = route
         const source =
           entry ?? (caller.startsWith('pod/') ? nodeOf(caller.slice('pod/'.length)) : caller)
-        // The engine names a slow machine, and leaves out a pod that had no part in the timeout.
+        // The engine reports the machine whose slow network caused the timeout, and omits a pod that had no part in it.
         const isSlowCaller =
           !entry && leg.slowMachine === source && !hidesMachineFaults(spoilersOf(page))
         if (!pod) return isSlowCaller ? { ...leg, failsAtCaller: true } : leg

@@ -7,7 +7,7 @@ import { useValue } from '../../session/sources/hooks'
 import { isLessonRun } from '../../session/teaching/lesson-run'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 
-/** Says what is gone where visits fail. Undefined if nothing is, and in a lesson, whose goal may be to restore it. */
+/** Returns `Address gone` or `Port gone` if that makes visits fail. Not in a lesson, whose task may be to fix it. */
 export function useGoneText(stream: TrafficState | undefined): string | undefined {
   const session = useSession()
   const gone = useValue(goneAddressesOf(session))[stream?.url ?? '']
@@ -18,7 +18,7 @@ export function useGoneText(stream: TrafficState | undefined): string | undefine
   return isFailing ? `${gone.part} gone` : undefined
 }
 
-/** Offers the new address of the visitors' entrance, or else that of the app's main entrance. */
+/** The button that sends the visitors to the new address of their Service or Ingress, or else to the app's main one. */
 export function MoveButton({ stream: { name, url } }: { readonly stream: TrafficState }) {
   const session = useSession()
   const owner = useValue(goneAddressesOf(session))[url]?.owner

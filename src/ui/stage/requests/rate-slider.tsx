@@ -13,7 +13,7 @@ interface Props {
   onPreview(perSecond: number | undefined): void
 }
 
-/** The slider for the visitors' rate. One drag is one input to the run. */
+/** The slider for the visitors' rate. A drag changes the simulation only once, when it ends. */
 export const RateSlider = memo(function RateSlider({ perSecond, onPreview }: Props) {
   const session = useSession()
   const input = useRef<HTMLInputElement>(null)
@@ -54,7 +54,7 @@ export const RateSlider = memo(function RateSlider({ perSecond, onPreview }: Pro
   )
 })
 
-/** The stage would move its focus by these keys, and the clock would step. */
+/** Stops the slider's keys from bubbling, because they would also move the stage's focus or step the clock. */
 function keepSliderKeys(event: KeyboardEvent): void {
   if (/^(Arrow|Page|Home|End)/.test(event.key)) event.stopPropagation()
 }

@@ -36,7 +36,7 @@ export default function RequestMarks({ geometry }: Props) {
 }
 
 function Mark({ edge, word, isPartial, cross, text, caption }: FailureMark) {
-  // A cross would say that nothing gets through.
+  // If only some requests fail, a cross would wrongly suggest that none gets through.
   const Icon = isPartial ? TriangleAlert : X
   return (
     <>

@@ -56,7 +56,7 @@ interface Props {
   readonly hasSlider?: boolean | undefined
 }
 
-/** The card of the app's users. It shows their result, and a press opens their address and rate. */
+/** The card of the app's simulated users. It shows how their visits end. A click reveals their address and rate. */
 export function VisitorsCard({ openStyle, hasSlider }: Props) {
   const session = useSession()
   const { lab } = session
@@ -77,7 +77,7 @@ export function VisitorsCard({ openStyle, hasSlider }: Props) {
   const goneText = useGoneText(stream)
   if (!visit) return null
 
-  // Whether the main entrance works shows in the visits themselves, a moment later.
+  // If the Service that the visitors enter is down but no visit has failed yet, hold the note back until one does.
   const isAhead =
     allDown &&
     stream?.ended.failed === 0 &&
@@ -90,7 +90,7 @@ export function VisitorsCard({ openStyle, hasSlider }: Props) {
   // Visitors whose address is gone need the button that moves them.
   const isOpen = isPressed || !!goneText
   const toggleStream = () => {
-    // Start is about to be removed, and then can neither keep the focus nor report the pointer's leaving.
+    // The Start button is about to unmount, so it would lose the focus, and no `pointerleave` would fire.
     if (!isOpen) head.current?.focus()
     pointing.onPointerLeave()
     void (stream ? stopVisitors : startVisitors)(session)

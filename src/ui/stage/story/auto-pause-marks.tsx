@@ -13,7 +13,7 @@ import { placeLabel } from './place-label'
 import { placeSubjects } from './place-subjects'
 import { type ArrowObstacle, routeArrow } from './route'
 
-/** The stage receives an auto-pause's objects a moment after the auto-pause, so the marks wait for them. */
+/** When to measure the stage after an auto-pause begins. The objects that it is about are drawn a moment later. */
 const MEASURE_DELAYS_MS = [60, 320]
 const TOKENS_MAX = 3
 
@@ -29,7 +29,7 @@ interface Marks {
   readonly label: Point
 }
 
-/** Lights up an auto-pause's actors and what they changed, labels them, and sends its tokens on their way. */
+/** During an auto-pause, outlines and labels the acting components and their targets, and moves dots between them. */
 export default function AutoPauseMarks({
   autoPause,
   geometry,
@@ -49,7 +49,7 @@ export default function AutoPauseMarks({
       if (!stage || !label.current) return
       const locate = (place: Place): Located[] => {
         const subjects = [...placeSubjects(place, cluster)]
-        // A ReplicaSet's pods are born in the sockets of its Deployment.
+        // A ReplicaSet's new pods first appear on its Deployment's card, so point at that card.
         if (isSocket(autoPause, place) && subjects.length > 1) subjects.shift()
         const found = stage.locate(
           subjects.filter(({ kind }) => !isOverview || kind !== 'component'),

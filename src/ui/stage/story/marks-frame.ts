@@ -1,4 +1,4 @@
-// What the marks of Explain and of an auto-pause share.
+// What the stage's two overlays share: the outlines and arrows for the Explain panel, and those for an auto-pause.
 import { useViewport } from '@xyflow/react'
 import { useCallback, useRef } from 'react'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
@@ -27,7 +27,7 @@ export function useMarksFrame(geometry: SurfaceGeometry) {
   return { frame: { ref, style, className: 'placed story-marks' }, measure, isOverview }
 }
 
-/** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */
+/** Returns the CSS that fills a running component's chip with color, so that it stands out on a projector. */
 export function fillRule(id: string): string {
   const chip = `.stage .component[data-state="running"][data-subject="${CSS.escape(id)}"]`
   return `${chip} { z-index: 1; background: var(--accent); opacity: 1 }

@@ -38,7 +38,7 @@ export class StageMeasure {
     return this.#fromLayout({ x: 0, y: 0, width, height })
   }
 
-  /** The y coordinate of the middle of the lane for a decision's label. Undefined if there is none. */
+  /** The y coordinate of the middle of the strip kept free for an auto-pause's label. Undefined if there is none. */
   get laneY(): number | undefined {
     const { laneY } = this.#geometry
     return laneY && laneY * this.#scale
@@ -56,7 +56,7 @@ export class StageMeasure {
       if (rect) return { subject, rect }
       const laidOut = this.#geometry.rectOf(subject)
       if (laidOut) return { subject, rect: this.#fromLayout(laidOut) }
-      // If a machine is missing and there is a curtain, the machine is a master that a provider hides.
+      // A machine without a card is a hidden master, if the stage has the one card that replaces the masters.
       const curtain = subject.kind === 'machine' && this.#rectOf('button:curtain')
       if (curtain) return { subject, rect: curtain }
     }
@@ -79,7 +79,7 @@ export class StageMeasure {
       '[data-subject]:not([data-subject^="wire:"]), .lucide',
     )) {
       const key = /^pod:(.*)/.exec(item.getAttribute('data-subject') ?? '')?.[1]
-      // A pod on its way to a worker is about to have its name in its cell.
+      // A pod that is still moving to a worker will soon show its name in its cell, so avoid that cell too.
       const cell = key && isMoving(item) && this.#geometry.rectOf({ kind: 'pod', key })
       if (cell) obstacles.push({ ...this.#fromLayout(cell), cost: TEXT_COST })
       const isCard = item.matches('[data-subject^="machine:"]')

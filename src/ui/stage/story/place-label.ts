@@ -1,4 +1,4 @@
-// Finds the place for an auto-pause's label: near its actor, in its lane or else over as little text as possible.
+// Positions an auto-pause's label near the acting component: in a reserved strip, or over as little text as possible.
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
 import { TEXT_COST } from './measure'

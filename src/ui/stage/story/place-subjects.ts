@@ -23,8 +23,8 @@ const API_VERSIONS: { readonly [kind: string]: string } = {
 }
 
 /**
- * Returns the subjects that can stand for a place on the stage, the best one first: a component and then
- * its machine, a pod and then its node, an object and then its owner.
+ * Returns the stage items that can represent a component, machine or object of an explanation, the best one first: a
+ * component and then its machine, a pod and then its node, an object and then its owner.
  */
 export function placeSubjects(place: Place, tables: Tables): readonly Subject[] {
   if (place.type === 'object') return objectSubjects(place.object, tables)

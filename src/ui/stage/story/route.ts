@@ -13,7 +13,7 @@ const CELLS_MAX = 20_000
 const DETOUR = 48
 /** The length of the straight piece that holds the arrowhead, in pixels. That at the start is half as long. */
 const STUB = 10
-/** The length from which a route between two adjacent items gives way to a straight arrow across their gap. */
+/** If the route between two adjacent items is at least this long, a straight arrow across their gap replaces it. */
 const NEIGHBOR_ROUTE_MAX = 120
 const BEND_COST = 14
 /** The cost of crossing one of the arrow's own ends, which is higher than that of any detour. */

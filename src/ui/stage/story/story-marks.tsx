@@ -25,7 +25,7 @@ interface Marks {
   readonly route: readonly Point[]
 }
 
-/** Outlines the current row's actor, labels it with the row's number, and draws the row's arrow. */
+/** For the Explain panel's current row, outlines the actor, labels it with the row's number, and draws an arrow. */
 export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const page = usePage()
   const { cluster } = useSession()

@@ -1,4 +1,4 @@
-// Decides what a workload's card holds at its size. The card and the arrow keys both need that.
+// Decides what a workload's card shows at a given size. Both rendering and arrow-key navigation use this.
 
 import type { Rect } from '../../base/rect'
 import { estimateWidth } from '../layout/sizes'
@@ -6,7 +6,7 @@ import { CARD_HEIGHTS, WIDE_CARD } from '../layout/workload-cards'
 import { subjectId } from '../surface/surface-geometry'
 import type { Chip, WorkloadChain } from './workload-chains'
 
-/** `full` and `stacked` have the cubes below the name. `wide` has them beside it, with − and +. */
+/** `full` and `stacked` have the pods' icons below the name. `wide` has them beside it, with the − and + buttons. */
 export type CardForm = 'full' | 'stacked' | 'wide' | 'two-lines' | 'line'
 
 type Size = Pick<Rect, 'width' | 'height'>

@@ -16,7 +16,7 @@ import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
 import { revisionMarks, templateOf } from '../pods/pod-revisions'
 
-/** The least width of a socket, in pixels. */
+/** The least width of a socket, the place for one wanted pod on a workload's card, in pixels. */
 export const SOCKET_PITCH_MIN = 13
 /** The room for the line before the extra pods. It must match workloads.css. */
 const DIVIDER_WIDTH = 5
@@ -43,7 +43,7 @@ interface Props {
   readonly height: number
 }
 
-/** A cube for each pod that a workload wants, and then its extra pods. Without room, it counts them. */
+/** A cube icon for each pod that a workload wants, and then for its extra pods. Without room, text such as `2 of 3`. */
 export function SocketRow(props: Props) {
   const { replicas, width, height } = props
   const { ready, wanted } = replicas

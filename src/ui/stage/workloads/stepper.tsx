@@ -30,7 +30,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** − and + on either side of `children`. */
+/** The − and + buttons that change a count such as `replicas`, on either side of `children`. */
 export function Stepper({ subject, count, isOnCard, children }: Props) {
   const session = useSession()
   const { object, field, value, min = 0, max = Number.POSITIVE_INFINITY } = count

@@ -11,7 +11,7 @@ interface WorkloadStatus extends PodStatusText {
   readonly testId?: string
 }
 
-/** Returns the one status of an object's card. Undefined if its cubes say it all. */
+/** Returns the most urgent status for an object's card. Undefined if the icons of its pods already show its state. */
 export function useWorkloadStatus(chip: Chip): WorkloadStatus | undefined {
   const { kind, key, stuck, note, replicas, tone } = chip
   const id = `${kind} ${key}`

@@ -30,7 +30,7 @@ interface Props {
   readonly rect: Rect
 }
 
-/** The card of a workload or another object: its kind and name, its cubes, one status, and − and +. */
+/** The card of a workload or another object: its kind and name, an icon for each pod, a status, and scaling buttons. */
 export const WorkloadCard = memo(function WorkloadCard({ chain, rect }: Props) {
   const { root, autoscaler } = chain
   const { layout } = useStageContext()
@@ -48,7 +48,7 @@ export const WorkloadCard = memo(function WorkloadCard({ chain, rect }: Props) {
   const hasControl = isStacked || form === 'wide'
   const hasStepper = hasControl && !autoscaler && count?.field === 'replicas'
 
-  // Beside the name, the control comes first, and the cubes get the room that is left.
+  // The room beside the name goes first to the − and + buttons or the autoscaler, and the rest to the pods' icons.
   const nameFont = { size: hasControl ? 15 : 13, weight: 620 }
   const autoscalerWidth = autoscaler ? AUTOSCALER_WIDTH[form === 'wide' ? 'wide' : 'brief'] : 0
   const control = isStacked ? 0 : hasStepper ? STEPPER_WIDTH : autoscalerWidth

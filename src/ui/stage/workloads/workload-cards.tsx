@@ -13,7 +13,7 @@ import { WorkloadCard } from './workload-card'
 import type { Chip } from './workload-chains'
 import { labelOf } from './workload-chains'
 
-/** The cards of what the user wants, in tiles and under a focus. */
+/** The cards of the workloads and other objects, in the layouts that don't give each workload its own row. */
 export const WorkloadCards = memo(function WorkloadCards() {
   const { views, layout } = useStageContext()
   const chains = useValue(views.chains)

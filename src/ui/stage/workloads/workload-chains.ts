@@ -37,9 +37,9 @@ export interface Chip {
   readonly text: string
   /** The state in few words, such as `0 of 3`. */
   readonly briefText: string
-  /** What both texts add to the counts, such as `paused`, or ''. */
+  /** What `text` and `briefText` append to the counts, such as `paused`, or ''. */
   readonly note: string
-  /** Why it is stuck, also if a machine causes that. Undefined if it isn't. */
+  /** Why the object is stuck, even if the cause is in a machine. Undefined if it isn't stuck. */
   readonly stuck?: string | undefined
   /** True if it is stuck because no scheduler or controller manager runs. */
   readonly lacksComponent?: boolean
@@ -97,7 +97,7 @@ export function chainTables(cluster: ChainInput['cluster']) {
   }
 }
 
-/** Only App draws these, joined to each other and to their pods. */
+/** The kinds that only the App arrangement draws, with wires to each other and to their pods. */
 const ACCESS_KINDS = /^(ServiceAccount|(Cluster)?Role(Binding)?)$/
 
 /** The most dependents that one chain shows. */
@@ -136,7 +136,7 @@ export function workloadChains(input: ChainInput): readonly WorkloadChain[] {
     ),
   )
   const workloads = [...custom, ...rootsAmong(objectsOf(tables.workloads))]
-  // A Deployment in a custom resource's chain has no room for its ReplicaSets.
+  // If a custom resource owns a Deployment, the resource's card has no room for the Deployment's ReplicaSets.
   const chained = new Set([...ownedBy.values()].flat().map(({ metadata }) => metadata.uid))
   const owned = objectsOf(tables.owned).filter((one) => !chained.has(controllerOf(one)?.uid ?? ''))
   workloads.push(...rootsAmong(owned))
@@ -174,7 +174,7 @@ function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: Chai
   }
   const sets = (owned as ReplicaSet[]).toSorted((a, b) => revisionOf(a) - revisionOf(b))
   const newest = sets.at(-1)
-  // A rollback reuses a ReplicaSet, and keeps the one that it left.
+  // A rollback reuses an old ReplicaSet. The card then also keeps showing the ReplicaSet that was rolled back from.
   const isRolledBack = !!newest?.metadata.annotations?.['deployment.kubernetes.io/revision-history']
   const inUse = sets.filter(
     (set) => set === newest || isInUse(set) || (isRolledBack && set === sets.at(-2)),
@@ -250,7 +250,7 @@ function rankOf({ kind, progress }: Chip): number {
   return progress ? WORKLOAD_RANK : 1
 }
 
-/** The name's type is this much larger than that of the kind. */
+/** The font of the name is this many times as large as that of the kind. */
 const NAME_SCALE = 1.15
 
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */

@@ -26,7 +26,7 @@ export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseU
   const inspection = useInspection<ApiRequestsInspection>({ kind: 'apiRequests' })
   const requests = inspection?.requests ?? []
   const options = { since: useShownSince(), hidesComponents: spoilersStore.use(hidesMachineFaults) }
-  // An earlier step's refusal would read as part of this step's result.
+  // Prefer the current lesson step's requests: an older refused one would look like a result of this step.
   const stepBeganAt = useValue(useSession().lab)?.steps?.at(-1)?.beganAt
   const ofStep = stepBeganAt ? shownTracks(requests, { ...options, since: stepBeganAt }) : []
   const tracks = ofStep.length > 0 ? ofStep : shownTracks(requests, options)
@@ -48,7 +48,7 @@ export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseU
   )
 }
 
-/** The title line. The cone starts at the server of the latest request, if that still runs. */
+/** The title line. The close-up points at the API server that handled the latest request, if that still runs. */
 function Servers({ latest }: { readonly latest: string | undefined }) {
   const masters = useValue(useSession().lab)?.machines.filter(({ role }) => role === 'master') ?? []
   const running = masters.filter(({ processes }) =>

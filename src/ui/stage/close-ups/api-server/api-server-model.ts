@@ -4,11 +4,11 @@ const TRACKS_MAX = 5
 
 interface Options {
   readonly since: number
-  /** Whether to leave out the controllers' refusals, which can be the cause in a challenge. */
+  /** Whether to leave out the controllers' refused requests, which could give away the answer to a challenge. */
   readonly hidesComponents: boolean
 }
 
-/** Returns the tracks to draw, newest first. Of several equal reads or failures, the latest counts. */
+/** Returns the requests to draw, newest first. Of several equal reads or failures, only the latest is kept. */
 export function shownTracks(
   requests: readonly RequestTrack[],
   { since, hidesComponents }: Options,

@@ -1,4 +1,4 @@
-// One chain: the pod, the claim, the volume and the disk.
+// One row of a claim's close-up, from left to right: the pod, its claim, the bound volume and the disk.
 import type { ReactNode } from 'react'
 import type { PersistentVolume, PersistentVolumeClaim } from '#engine/api/generated/core-v1'
 import { keyOf } from '#engine/api/object'
@@ -35,9 +35,9 @@ interface Props {
   readonly mark: PicturePart<ClaimPart> | undefined
   readonly storage: StorageObjects
   readonly namespace: string
-  /** Whether causes are hidden. */
+  /** Whether the page hides explanations, so that the learner has to find the cause. */
   readonly isHidden: boolean
-  /** Whether the marked fields are the volume's, and not the claim's. */
+  /** Whether the highlighted manifest field is the PersistentVolume's, and not the claim's. */
   readonly isAboutVolume: boolean
   /** Whether the row above has the same details, so that this one leaves them out. */
   readonly isRepeated: boolean
@@ -80,7 +80,7 @@ export function ChainRow(props: Props) {
   )
 }
 
-/** A marked field, with its value and what it means. */
+/** The highlighted manifest field, with its value and what it means. */
 function Field({ name, value, children }: FieldProps) {
   return (
     <span>

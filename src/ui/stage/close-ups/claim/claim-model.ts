@@ -1,4 +1,4 @@
-// Finds the chains from pods through claims to volumes, and what a deletion takes along.
+// Finds the chains from pods through claims to volumes, and what else is deleted with each of these objects.
 import type { StatefulSet } from '#engine/api/generated/apps-v1'
 import type {
   PersistentVolume,
@@ -19,7 +19,7 @@ const ORDINALS_MAX = 50
 
 type Place = 'pod' | 'template' | 'claim' | 'volume' | 'deletions'
 
-/** Where the picture outlines each part. Of a claim and its volume, only the marked object counts. */
+/** The box to outline for each highlighted manifest field. `accessModes` outlines only the object that is edited. */
 const PLACES: { readonly [part in ClaimPart]: readonly Place[] } = {
   volume: ['pod'],
   volumeClaimTemplates: ['template'],
@@ -40,7 +40,7 @@ export interface ClaimChain {
   readonly claimName?: string
   readonly claim?: PersistentVolumeClaim
   readonly volume?: PersistentVolume
-  /** The pods that refer to the claim. Those that have ended count if there is no other. */
+  /** The pods that refer to the claim. Pods that have ended are included only if all of them have ended. */
   readonly pods: readonly Pod[]
   /** The name of the pod's volume, or of the StatefulSet's template. */
   readonly volumeName?: string
@@ -83,7 +83,7 @@ function ordinalOf(claim: string, template: string, set: StatefulSet): number | 
   return claim.startsWith(prefix) && /^\d+$/.test(rest) ? Number(rest) : undefined
 }
 
-/** `volumeName` is what the picture's workload calls the claim. Another workload may differ. */
+/** `volumeName` is the name of the claim's volume in the shown workload. Other workloads may use another name. */
 function chainOf(claimName: string, input: ClaimInput, volumeName?: string): ClaimChain {
   const { object, ownPods, namespace, storage, sets } = input
   const volumeOf = (pod: Pod) =>
@@ -147,7 +147,7 @@ function workloadChains(input: ClaimInput): readonly ClaimChain[] {
   return chains
 }
 
-/** Returns the chains of a claim, a volume or a workload. The marked ones come first. */
+/** Returns the pod-to-disk chains of a claim, a volume or a workload. Those of the highlighted volume come first. */
 export function chainsOf(input: ClaimInput): readonly ClaimChain[] {
   const { object, storage, mark } = input
   if (object.kind === 'PersistentVolumeClaim') return [chainOf(object.metadata.name, input)]
@@ -164,7 +164,7 @@ export interface ClaimDeletion {
   /** What is deleted: `the pod`. */
   readonly subject: string
   readonly effect: string
-  /** The field that decides, and its value. Undefined if none does. */
+  /** The policy field that determines `effect`, and its value. Undefined if no field does. */
   readonly rule?: { readonly field: ClaimPart; readonly value: string }
 }
 
@@ -210,7 +210,7 @@ function deletionsOfChain({
   return deletions
 }
 
-/** Returns each effect once. Where the chains differ, an effect names its claims. */
+/** Lists each effect of deleting a pod, StatefulSet or claim once. If it applies to only some claims, it names them. */
 export function deletionsOf(chains: readonly ClaimChain[]): readonly ClaimDeletion[] {
   const all = chains.flatMap((chain) => deletionsOfChain(chain).map((one) => ({ ...one, chain })))
   const distinct = new Map(all.map((one) => [`${one.subject} ${one.effect}`, one]))

@@ -29,9 +29,9 @@ import { Box, Heading, litBy } from '../parts'
 import { configurationModel, firstLines, type KeyGroup } from './configuration-model'
 import { isSecretGroup, KeyRow } from './key-row'
 
-/** As many as a recorded moment has. */
+/** The most pods that are inspected. A snapshot for rewinding has the configuration of no more pods either. */
 const PODS_MAX = 50
-/** More lines need the room of the columns' labels. */
+/** With more lines than this, the column headings are left out to make room. */
 const LABELED_LINES_MAX = 4
 
 /** For each key of a ConfigMap or Secret, or each one that a workload uses: what the pods have. */
@@ -48,7 +48,7 @@ export default function ConfigurationCloseUp({
     return name && (kind === 'ConfigMap' || kind === 'Secret') ? { kind, name } : undefined
   }, [kind, name])
   if (!object && !source) return <Missing noun={kind ?? 'object'} target={target} />
-  // The key hides a Secret's values again when the frame shows another object.
+  // The React `key` resets the state, so a Secret's values are masked again when another object is shown.
   return (
     <Diagram
       key={`${kind} ${namespace} ${name}`}
@@ -85,7 +85,7 @@ interface DiagramProps {
   readonly namespace: string
 }
 
-/** Returns the pods that use the source, or else the target's. Ended ones count if there is no other. */
+/** Returns the pods that use the ConfigMap or Secret, or else the workload's. Ended pods count only if all ended. */
 function usePods({ closeUp, source, namespace }: DiagramProps): readonly Pod[] {
   const all = useAll(useSession().cluster.pods)
   const own = useTargetPods(source ? undefined : closeUp.objects)
@@ -167,7 +167,7 @@ interface NotesProps {
   readonly isHidden: boolean
 }
 
-/** What each part outlines, for the note that it is missing. */
+/** The noun for each highlighted manifest field, used in the note "The applied object has no …". */
 const NOUNS: { readonly [part in Exclude<ConfigurationPart, 'immutable'>]: string } = {
   env: 'variable',
   envFrom: 'envFrom item',
@@ -175,7 +175,7 @@ const NOUNS: { readonly [part in Exclude<ConfigurationPart, 'immutable'>]: strin
   data: 'key',
 }
 
-/** The lines that are about no key: `immutable`, and why there is nothing to draw or to mark. */
+/** The notes above the keys: `immutable`, and why there is nothing to draw or to highlight. */
 function Notes({ groups, mark, isImmutable, isHidden }: NotesProps) {
   const hasLit = groups.some(({ isLit }) => isLit)
   return (

@@ -1,4 +1,4 @@
-// Arranges what pods have by key, and joins the pods that have the same.
+// Groups the pods' variables and files by the key that they come from. Pods with the same value share a line.
 import type { Pod, PodSpec } from '#engine/api/generated/core-v1'
 import { containersOf } from '#engine/api/workloads/pod-containers'
 import {
@@ -20,7 +20,7 @@ import { workloadKeyOf } from '../../../kinds/workloads/hues'
 import { litBy } from '../parts'
 
 export interface SettingLine extends Holding {
-  /** Empty if only the template has the use. */
+  /** Empty if only the workload's template has this variable or file, and no pod does. */
   readonly pods: readonly Pod[]
   /** The container's name, if its pod has several. */
   readonly container?: string
@@ -65,7 +65,7 @@ function wordOf(pod: Pod, { use, outlook }: Holding): string | undefined {
   return view?.startedAt ? undefined : pod.spec.nodeName ? view?.word : 'Pending'
 }
 
-/** Returns all that a pod's lines depend on, except the time of its next refresh. */
+/** Returns a string that is equal for pods with the same variables, files and states. It ignores the refresh time. */
 function likenessOf({ pod, inspection }: Inspected): string {
   const { spec } = pod
   const asked = [spec.restartPolicy, containersOf(spec), spec.volumes?.filter(isConfigVolume)]
@@ -73,7 +73,7 @@ function likenessOf({ pod, inspection }: Inspected): string {
   const { containers, kubelet } = inspection ?? {}
   return JSON.stringify([
     workloadKeyOf(pod),
-    // The volume with the token has another name in each pod.
+    // The volume with the ServiceAccount token has a different name in each pod.
     JSON.stringify(asked).replace(/"name":"kube-api-access-\w+"/g, ''),
     [!spec.nodeName, states],
     [containers, kubelet?.copies, kubelet?.refreshAt === undefined],
@@ -87,7 +87,7 @@ function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly
     container: containersOf(spec).length > 1 ? holding.use.container : undefined,
     isLit: 'data-lit' in litBy(mark, holding.use.part, holding.use),
   })
-  // Replicas mostly have the same, so one stands for all that are alike.
+  // Replicas mostly have the same configuration, so it is computed only for the first of each set of equal pods.
   for (const alike of groupBy(pods, likenessOf).values()) {
     const { pod, inspection } = alike[0]!
     const members = alike.map((one) => one.pod)
@@ -117,7 +117,7 @@ function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly
   return [...lines.values(), ...planned]
 }
 
-/** Drops the line for all keys of a source, if other lines show the keys that it once had. */
+/** Whether a template's line for a whole ConfigMap or Secret is redundant, as the pods' lines show its former keys. */
 function isCovered({ use }: SettingLine, lines: readonly SettingLine[]): boolean {
   if (use.origin.type !== 'key' || use.origin.key !== undefined) return false
   return lines.some(({ use: other, outlook }) => {
@@ -128,7 +128,7 @@ function isCovered({ use }: SettingLine, lines: readonly SettingLine[]): boolean
 
 const rankOf = ({ isLit, isStale }: SettingLine) => (isLit ? 2 : 0) + (isStale ? 1 : 0)
 
-/** Returns the keys with their lines. What is marked comes first, and then what is out of date. */
+/** Returns each key with its uses in pods. Highlighted uses come first, and then those with an outdated value. */
 export function configurationModel(input: ConfigurationInput): readonly KeyGroup[] {
   const { source, lookup, mark } = input
   const all = linesOf(input)
@@ -160,7 +160,7 @@ export function configurationModel(input: ConfigurationInput): readonly KeyGroup
   return groups.sort((a, b) => Number(b.isLit) - Number(a.isLit))
 }
 
-/** Keeps `count` lines, the marked ones first. A key without lines counts as one. */
+/** Cuts the list to `count` lines, and prefers highlighted ones. A key that no pod uses counts as one line. */
 export function firstLines(groups: readonly KeyGroup[], count: number): readonly KeyGroup[] {
   const all = groups.flatMap((group): readonly (SettingLine | KeyGroup)[] =>
     group.lines.length > 0 ? group.lines : [group],

@@ -1,4 +1,4 @@
-// One key: its value in the API, and a line for each way in which pods have it.
+// The row of one ConfigMap or Secret key: its value in the API, and a line for each variable or file that has it.
 
 import type { Lookup, Outlook } from '#engine/explain/references/config-holdings'
 import { encodeBase64 } from '#engine/std/base64'
@@ -13,11 +13,11 @@ interface Look {
   readonly lookup: Lookup
   /** Whether the user has asked for the values of Secrets. */
   readonly isRevealed: boolean
-  /** Whether forecasts are hidden. */
+  /** Whether to hide explanations, such as when an outdated value will be updated. */
   readonly isHidden: boolean
   /** Whether the title names the ConfigMap or Secret. */
   readonly isAboutSource: boolean
-  /** Why pods may be missing. Undefined if the page has all. */
+  /** Why the page may not see all pods of a real cluster. Undefined if it sees all. */
   readonly blindSpot: string | undefined
 }
 
@@ -46,7 +46,7 @@ const OUTLOOKS: { readonly [outlook in Outlook]?: string } = {
 const isSecretKey = ({ origin }: KeyGroup) =>
   origin.type === 'key' && origin.source.kind === 'Secret'
 
-/** Whether the group has a value that stays hidden until the user asks for it. */
+/** Whether the key's row has a Secret's value, which stays masked until the user asks for it. */
 export const isSecretGroup = (group: KeyGroup): boolean =>
   (isSecretKey(group) && group.value !== undefined) ||
   group.lines.some(({ isSecret, value }) => isSecret && value !== undefined)
@@ -135,7 +135,7 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
 
 interface LineProps {
   readonly line: SettingLine
-  /** The value from which the line's value should be told apart. */
+  /** The value to compare with. A long value is shortened around its first difference from this one. */
   readonly other: Bytes | undefined
   readonly look: Look
 }

@@ -22,7 +22,7 @@ type Side = readonly [noun: string, names: readonly string[]]
 const isUninitialized = ({ spec }: Node) =>
   spec.taints?.some(({ key }) => key === 'node.cloudprovider.kubernetes.io/uninitialized')
 
-/** Names an item of the first side that the second lacks. Undefined if there is none. */
+/** Names an item of the first list that the second lacks: `No instance for worker-1`. Undefined if there is none. */
 function describeMissing([, names]: Side, [noun, others]: Side): string | undefined {
   const existing = new Set(others)
   const [first, ...rest] = names.filter((name) => !existing.has(name))

@@ -98,7 +98,7 @@ function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp<'controller
     () => derive(sources, () => (object ? chainOf(session, object) : [])),
     [session, sources, object],
   )
-  // A fixed hook for each place keeps a loop on screen while another one is added.
+  // Each of the three controllers has its own hook, so that it stays on screen while another one's data loads.
   const inspect = (index: number) =>
     chain
       .slice(index, index + 1)

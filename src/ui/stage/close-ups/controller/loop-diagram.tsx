@@ -16,7 +16,7 @@ import type { Loop } from './loops'
 
 const POD_ICONS_MAX = 6
 
-/** Draws one controller: the comparison leads down to the action, which leads back up to what is seen. */
+/** Draws one controller as a loop: its wanted and observed state, an arrow to its latest action, and an arrow back. */
 export function LoopDiagram({ loop }: { readonly loop: Loop }) {
   const { actor, name, stopped, compared, latest, task } = loop
   const { sides = ['Wanted', stopped ? 'Exists' : 'Seen'] } = loop

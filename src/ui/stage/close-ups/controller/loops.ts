@@ -22,7 +22,7 @@ export interface Loop {
   readonly name: string
   /** Undefined while the controller runs. */
   readonly stopped?: 'switched off' | 'not running' | undefined
-  /** Undefined if only the actions show what the controller compares. */
+  /** The wanted and the observed state. Undefined if the page knows only the controller's recorded actions. */
   readonly compared?: ComparedState | undefined
   /** The labels of the comparison's two sides. Undefined for Wanted and Seen. */
   readonly sides?: readonly [string, string]
@@ -40,7 +40,7 @@ function ownerOf(session: Session, object: KubeObject): KubeObject | undefined {
   return owner ? findObject(session, pathOfReference({ ...owner, namespace })) : undefined
 }
 
-/** Returns the objects that pass a change on, in order: an autoscaler, a workload, its dependents. */
+/** Returns the objects through which a change reaches pods, in order: autoscaler, workload, ReplicaSets or Jobs. */
 export function chainOf(session: Session, object: KubeObject): readonly KubeObject[] {
   // A deleted object has only its kind and its name.
   if (isAutoscaler(object) && !object.metadata.uid) return [object]
@@ -105,7 +105,7 @@ export function loopsOf(
   })
   const [first] = chain
   if (!first) return []
-  // Beside an object's own controller, another one gets a loop only if it acted last.
+  // If the object has its own controller, a second controller is drawn only if it was the last to act on the object.
   const hasOwn = reconcilerOf(first) !== undefined
   const actors = new Set(
     actionsAt(0)

@@ -18,7 +18,7 @@ interface Props {
   readonly report: AutoscalerReport | undefined
 }
 
-/** What the marked field of a controller's object does. Nothing if the object has been deleted. */
+/** Draws what the highlighted manifest field, such as `replicas`, does. Draws nothing if the object is deleted. */
 export function MarkedField({ object, mark, report }: Props) {
   const session = useSession()
   const figure = useDerived(() => {

@@ -131,7 +131,7 @@ interface TallyProps extends ReturnType<typeof majorityOf> {
   readonly gridRow: string
 }
 
-/** One seat for each voter, and a line at the majority. A lesson may ask where that line is. */
+/** Draws an icon for each voter, and a line at the majority. The line is hidden while a lesson asks a question. */
 function Tally({ side, voters, needed, gridRow }: TallyProps) {
   const { connected, tone, verdict, leadership, hasLeader, votes = 0 } = side
   const showsNeeded = spoilersStore.use(({ isQuestionOpen }) => !isQuestionOpen)

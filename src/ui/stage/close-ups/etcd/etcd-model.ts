@@ -7,14 +7,14 @@ import { slowLinkOf } from '../../../kinds/machine/reach'
 
 export interface PartitionSide {
   readonly members: readonly RaftMember[]
-  /** The most running voters that one of them is connected to, including itself. */
+  /** The largest number of running voters that any member of this side can reach, including itself. */
   readonly connected: number
   readonly tone: 'green' | 'amber' | 'red'
   /** Whether the side has a quorum, and what that means for writes. */
   readonly verdict: string
   /** The leader, or the state of the election. */
   readonly leadership: string
-  /** Whether a member leads that is connected to a majority. */
+  /** Whether this side has a leader that is connected to a majority. */
   readonly hasLeader?: boolean
   /** The votes or pre-votes of the best candidate. Undefined unless an election can succeed. */
   readonly votes?: number
@@ -25,7 +25,7 @@ export function majorityOf(members: readonly RaftMember[]) {
   return { voters, needed: Math.floor(voters / 2) + 1 }
 }
 
-/** `machines` is the source of the cut links. Without any, all members are on one side. */
+/** Splits the members into the sides of a network partition, by the cut links of `machines`. Without any, into one. */
 export function sidesOf(
   all: readonly RaftMember[],
   machines: readonly MachineState[],
@@ -59,7 +59,7 @@ export function sidesOf(
   return sides
 }
 
-/** Returns the member with a role that is in the latest term, and then has the most votes. */
+/** Of the voters with this role, returns the one with the highest term. The number of votes breaks a tie. */
 function foremost(members: readonly RaftMember[], role: RaftMember['role']) {
   return members
     .filter((member) => member.role === role && !member.nonVoter)
@@ -94,7 +94,7 @@ function tally(
   return { tone: 'amber', verdict: 'Election: writes wait', leadership, votes }
 }
 
-/** Describes how the leader was elected. Undefined without one, or if its voters have since moved on. */
+/** Describes how the leader was elected. Undefined without a leader, or if its voters are now in a later term. */
 export function electionText(members: readonly RaftMember[]): string | undefined {
   const leader = foremost(members, 'leader')
   if (!leader) return undefined

@@ -40,7 +40,7 @@ export function entryState(
   return committed.term === term ? 'committed' : 'conflicting'
 }
 
-/** Prefers the user's writes, then the end of each log and the start of the term, then new entries. */
+/** Chooses the log entries to show: the user's writes, then each log's end and the term's start, then the newest. */
 export function logColumns(
   { members, indexes, writes }: RaftInspection,
   width: number,

@@ -41,7 +41,7 @@ const POLICY_TEXTS = {
   to: 'allowed destination',
 }
 
-/** The cell of a pod that matches, and that the API doesn't tie to the column's object. */
+/** The cell of a pod that the selector matches, but that is neither owned by the selector's object nor its endpoint. */
 function untiedCell({ object, part }: SelectorColumn, pod: Pod): MatchCell {
   const exception = (text: string) => ({ isMatch: true, isException: true, text })
   if (!object) return { isMatch: true, text: 'found' }
@@ -54,7 +54,7 @@ function untiedCell({ object, part }: SelectorColumn, pod: Pod): MatchCell {
   return exception(lacksHash ? 'lacks the hash' : 'not owned')
 }
 
-/** `tie` is `unknown` if the page can't read the objects that would record it. */
+/** `tie` is `unknown` if the page can't read the ReplicaSets or EndpointSlices that link the pod to the object. */
 export function cellOf(
   column: SelectorColumn,
   labeled: Labeled,

@@ -12,7 +12,7 @@ export interface SelectorColumn {
   /** Undefined for the selector that the user has typed. */
   readonly object?: KubeObject
   readonly part: Exclude<LabelsPart, 'labels'>
-  /** A peer's rule and its index in that rule, as in a mark: `0.1`. */
+  /** For a NetworkPolicy's peer, the index of its rule and its index in that rule, such as `0.1`. */
   readonly item?: string
   /** Undefined if the object has no selector in effect, so that it selects nothing. */
   readonly requirements: Requirements | undefined

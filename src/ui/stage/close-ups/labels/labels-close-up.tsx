@@ -21,7 +21,7 @@ import { type LabelsInput, labelsModel } from './labels-model'
 import { LabelsTable } from './labels-table'
 import { useNamespace } from './namespace-input'
 
-/** This many rows have room to be taller. */
+/** With at most this many rows, the table draws them taller. */
 const FEW_ROWS_MAX = 4
 
 function hiddenBy(spoilers: Spoilers): LabelsInput['hides'] {

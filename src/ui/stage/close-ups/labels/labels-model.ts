@@ -10,7 +10,7 @@ import { columnsOf, type SelectorColumn } from './columns'
 
 const COLUMNS_MAX = 6
 
-/** The labels that Kubernetes adds to pods. A row folds those that no column reads. */
+/** The labels that Kubernetes adds to pods. They are collapsed unless one of the shown selectors uses them. */
 const GENERATED_KEY =
   /^(pod-template-(hash|generation)|controller-(revision-hash|uid)|job-name|(statefulset|apps|batch|topology)\.kubernetes\.io\/.*)$/
 
@@ -22,7 +22,7 @@ export interface LabelsInput {
   readonly objects: readonly KubeObject[]
   readonly pods: readonly Pod[]
   readonly typed?: Requirements | undefined
-  /** A question hides the matches. A challenge also hides what the API doesn't tie to the subject. */
+  /** `matches` hides which selectors match, for a question. `others`, for a challenge, also hides unrelated objects. */
   readonly hides?: 'matches' | 'others' | undefined
   tieOf(object: KubeObject, pod: Pod): Tie | 'unknown' | undefined
 }
@@ -44,12 +44,12 @@ export interface LabelsRow {
 
 export interface LabelsModel {
   readonly columns: readonly SelectorColumn[]
-  /** The number of further selectors that concern the rows. */
+  /** The number of relevant selectors that got no column, for lack of room. */
   readonly moreCount: number
   readonly rows: readonly LabelsRow[]
 }
 
-/** A Deployment stands for its ReplicaSets, and a CronJob for its Jobs. */
+/** Whether a Deployment or a CronJob owns the object. The table then shows only the owner's selector. */
 const isDelegate = (object: KubeObject) =>
   /^(Deployment|CronJob)$/.test(controllerOf(object)?.kind ?? '')
 
@@ -65,16 +65,15 @@ export const isMarked = ({ subject, mark }: LabelsInput, column: SelectorColumn)
   column.part === mark?.part &&
   column.item === mark.item
 
-/** Whether a pod or a template is the subject's, by what the API records. */
+/** Whether a pod or a template belongs to the close-up's object, as its owned pod, its endpoint or its template. */
 function isOwn({ subject, tieOf }: LabelsInput, { object, pod }: Source): boolean {
   const tie = subject && pod && tieOf(subject, pod)
   return object === subject || (tie !== undefined && tie !== 'unknown')
 }
 
 /**
- * Returns the subject's selectors, the marked one first, and then the others that select one of its
- * pods. A selector that selects nothing is included, because it may be meant for them. A typed
- * selector replaces all of these.
+ * Returns the selectors of the close-up's object, the highlighted one first, and then other selectors that match its
+ * pods. One that matches nothing is included, as it may be meant for these pods. A typed selector replaces them all.
  */
 function chooseColumns(
   input: LabelsInput,
@@ -100,7 +99,7 @@ function chooseColumns(
   ]
 }
 
-/** Orders the rows, because a low frame folds the last ones. */
+/** Returns a row's rank, lowest for the most relevant, because a small close-up hides the last rows. */
 function rankOf(input: LabelsInput, columns: readonly SelectorColumn[], source: Source): number {
   const { subject, typed, hides } = input
   const selectsIt = (column: SelectorColumn) => !hides && selects(column, source)

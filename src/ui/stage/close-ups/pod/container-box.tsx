@@ -10,7 +10,7 @@ const PROBE_MARKS_MAX = 5
 
 interface Props {
   readonly model: ContainerModel
-  /** Whether the pod has volumes or changed files, from which the container's own are set apart. */
+  /** Whether the pod has volumes or changed files. If so, the image is labeled as the source of "Own files". */
   readonly hasFiles: boolean
 }
 

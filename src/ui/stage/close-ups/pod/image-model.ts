@@ -23,7 +23,7 @@ export interface WorkerRow {
   /** Empty for the pods that have no node yet. */
   readonly nodes: readonly string[]
   readonly cache: { readonly digest: string } | 'none' | 'unknown'
-  /** Whether the pull policy keeps the next container's start from asking the registry. */
+  /** Whether the pull policy makes the kubelet start the next container without contacting the registry. */
   readonly skipsPull: boolean
   readonly groups: readonly { readonly run: RunningImage; readonly pods: readonly Pod[] }[]
 }
@@ -32,21 +32,21 @@ export interface ImageModel {
   /** The policy of the pods, which admission may have changed, or else the template's. */
   readonly policy: string
   readonly rows: readonly WorkerRow[]
-  /** Undefined if all places have the same version, or if the order of the versions is unknown. */
+  /** The newest digest among those drawn. Undefined if all are the same, or if their order is unknown. */
   readonly newest: string | undefined
-  /** The version on the user's computer. Undefined if it has none, or the registry's. */
+  /** The digest on the user's computer. Undefined if it has no such image, or the same one as the registry. */
   readonly computer: string | undefined
   /** The kubelet's message for a pod that can't get the image. Undefined if there is none. */
   readonly failure: string | undefined
 }
 
 interface Input {
-  /** The marked container, in the workload's template or in the one pod. */
+  /** The container whose `image` field is highlighted, from the workload's template or from the single pod. */
   readonly container: Container
   readonly pods: readonly Pod[]
   readonly nodes: readonly Node[]
   readonly offMachines: readonly string[]
-  /** Undefined on an attached cluster, and while the page hides explanations. */
+  /** Undefined on a real cluster, and while the page hides explanations. */
   readonly inspection: ImageInspection | undefined
 }
 
@@ -92,7 +92,7 @@ function rowsOf(input: Input, policy: string): readonly WorkerRow[] {
   )
   const rowOf = (nodes: readonly string[]): WorkerRow => {
     const cache = cacheOf(nodes[0]!, inspection)
-    // A pod without the login can't use the copy of a private image.
+    // A pod without registry credentials can't use the node's cached copy of a private image.
     const usesCopy = typeof cache === 'object' && !isPrivateImage(container.image ?? '')
     const skipsPull = policy === 'Never' || (policy === 'IfNotPresent' && usesCopy)
     const pods = nodes.flatMap((node) => podsByNode.get(node) ?? [])

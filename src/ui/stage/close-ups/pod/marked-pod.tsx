@@ -17,7 +17,7 @@ interface Props {
   readonly note?: string | undefined
 }
 
-/** A pod's containers in their order, above what the marked field does. */
+/** Lists a pod's containers, and below them draws what the highlighted manifest field does. */
 export function MarkedPod({ pod, model, mark, template, note }: Props) {
   const isHidden = spoilersStore.use(hidesExplanations)
   const marked = markedContainer(model, mark)

@@ -36,10 +36,7 @@ import { MarkedPod } from './marked-pod'
 import { type FigurePart, markedContainer } from './pod-figures'
 import { hasMarkedPart, layOutPod, type PodModel, podModel } from './pod-model'
 
-/**
- * A pod from the inside: its address, its containers, and the volumes that they mount. With a mark,
- * the marked field gets the room.
- */
+/** A pod's address, containers and volumes. If a manifest field is highlighted, it draws what that does instead. */
 export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp<'pod'> }) {
   const { objects, mark } = closeUp
   const pods = useTargetPods(objects)
@@ -69,7 +66,7 @@ interface TemplateProps {
   readonly mark: PicturePart<FigurePart> | undefined
 }
 
-/** The template of a workload that has no pod, and the reason. */
+/** Draws the pod template of a workload that has no pod, with the reason why it has none. */
 function Template({ workload, pod, mark }: TemplateProps) {
   const diagnosis = useValue(diagnosisOf(useSession()))
   const isHidden = spoilersStore.use(hidesExplanations)

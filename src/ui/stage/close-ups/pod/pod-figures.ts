@@ -1,4 +1,4 @@
-// What each field of a pod that has a mark does at present.
+// Builds a small diagram for each pod field that can be highlighted, such as `livenessProbe`, of what it does now.
 import type { LifecycleHandler, Pod, Volume } from '#engine/api/generated/core-v1'
 import { controllerOf } from '#engine/api/object'
 import { containerShouldRestart } from '#engine/api/workloads/container-restart'
@@ -26,7 +26,7 @@ interface Subject extends Request {
   readonly marked: ContainerModel
 }
 
-/** Returns the mark's container. For a field of the pod, it is one in trouble or at work. */
+/** Returns the container of the highlighted field. For a pod's field, prefers a failing one, then an init one. */
 export function markedContainer({ containers }: PodModel, mark: PicturePart): ContainerModel {
   return (
     containers.find(({ container }) => container.name === mark.container) ??
@@ -186,7 +186,7 @@ function lifecycleFigure({ pod, marked: { container, actual }, mark }: Subject):
   }
 }
 
-/** The forecast is for the marked container, also if the field is the pod's. */
+/** Shows whether one container is restarted after each kind of exit, even if the highlighted field is the pod's. */
 function restartFigure({ pod, marked, mark }: Subject): FieldFigure {
   const { name, restartPolicy: own, restartPolicyRules: rules = [] } = marked.container
   const policy = own ?? pod.spec.restartPolicy
@@ -256,7 +256,7 @@ function limitsFigure({ pod, marked }: Subject): FieldFigure {
     { label: 'The kernel killed it', text: 'OOMKilled', tone: 'red', follows: true },
   ]
   const meters = [cpu, memory].flatMap(({ resource, used, limit }): FigureMeter[] => {
-    // An empty bar would say the opposite of what happened.
+    // After an OOM kill there is no usage, and an empty bar would suggest that the container stayed below its limit.
     if (!limit || isKilled) return []
     const isThrottled = resource === 'cpu' && throttledPercent !== undefined
     const use = usage ? `uses ${usageText(resource, used)} of` : 'no use measured, limit'

@@ -45,7 +45,7 @@ function sourceOf(volume: Volume): Pick<VolumeModel, 'kind' | 'source'> {
   return { kind: Object.keys(volume).find((key) => key !== 'name') ?? '', source: hostPath?.path }
 }
 
-/** False for a pod from an earlier template that lacks the marked container or volume. */
+/** False if the pod lacks the highlighted container or volume, because it comes from an earlier template. */
 export function hasMarkedPart({ spec }: Pod, mark: PicturePart | undefined): boolean {
   const has = (items: readonly { readonly name: string }[], wanted: string | undefined) =>
     wanted === undefined || items.some(({ name }) => name === wanted)
@@ -53,7 +53,7 @@ export function hasMarkedPart({ spec }: Pod, mark: PicturePart | undefined): boo
   return has([...initContainers, ...containers], mark?.container) && has(volumes, mark?.item)
 }
 
-/** A `pod` without a UID stands for a template. */
+/** A `pod` without a UID is a workload's template, whose containers are shown as not created. */
 export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFault): PodModel {
   const containers = containerViews(pod).map((view): ContainerModel => {
     const { name, volumeMounts = [] } = view.container

@@ -23,13 +23,13 @@ export interface NodeRows {
   readonly rows: readonly NodeRow[]
   /** The plugins whose points differ between the rows. */
   readonly plugins: readonly string[]
-  /** The points that every row has. A row's total is this plus its leads. */
+  /** The points that every scored node has. A node's total is this plus the sum of its `leads`. */
   readonly shared: number
   /** Counts the nodes that have no row. Empty if there are none. */
   readonly omitted: string
 }
 
-/** If there are too many nodes, those with the same reason share a row, and the lowest scores have none. */
+/** With too many nodes, those rejected for the same reason share a row, and the lowest-scoring ones are left out. */
 export function nodeRowsOf({
   nodes,
   evaluated,

@@ -1,4 +1,4 @@
-// The marked field of a pod in words, and what each node has that the field refers to.
+// Describes a pod's highlighted field, such as `nodeSelector`, and the labels, taints or pods that it is compared with.
 import type {
   Node,
   Pod,

@@ -1,4 +1,4 @@
-// The model of the workers' room: the requests on each node, and the scheduler's recorded verdict.
+// The model of the nodes' free capacity: the requests on each node, and the scheduler's recorded verdict on it.
 import type { Node, Pod } from '#engine/api/generated/core-v1'
 import { requestsOf, roomOn, totalRequests } from '#engine/api/workloads/node-room'
 import { isPodTerminal } from '#engine/api/workloads/pod-phase'
@@ -26,7 +26,7 @@ export function candidatesOf(pods: readonly Pod[]): readonly Pod[] {
     .slice(0, CANDIDATES_MAX)
 }
 
-/** Returns the resources to choose from. A pod that requests nothing starts with `pods`. */
+/** Returns the resources whose requests the user can view. For a pod that requests nothing, `pods` is shown first. */
 export function resourcesOf(
   pod: Pod | undefined,
   mark: PicturePart | undefined,
@@ -72,7 +72,7 @@ function freeTextOf(node: Node, pods: readonly Pod[], resource: string): string 
   return `${requestText(resource, free)} of ${requestText(resource, total)} ${resource} free`
 }
 
-/** The decision is from the past, while the figures are current. */
+/** Describes the scheduler's verdict on a node. The verdict is from the past, but the free amounts are current. */
 function verdictOn(
   node: Node,
   pods: readonly Pod[],
@@ -95,7 +95,7 @@ function verdictOn(
     : { type: 'outdated', text: `at the time: ${rejection.reasons.join(', ')}` }
 }
 
-/** Returns the rows that fit. Of many nodes, it takes the pod's own, and one for each reason first. */
+/** Returns a row for a few nodes. It prefers the pod's node, and one rejected node for each filter plugin. */
 export function roomRowsOf(input: RoomInput): {
   readonly rows: readonly RoomRow[]
   /** Counts the nodes that have no row. Empty if there are none. */

@@ -21,7 +21,7 @@ import { PLACEMENTS } from './placement-rules'
 import { type RoomRow, roomRowsOf } from './room-model'
 
 interface Props {
-  /** A workload's template if it has no pod. */
+  /** The pod to place, or a workload's template if the workload has no pod. */
   readonly pod: Pod
   /** With `pods`, the rows list the pods instead of drawing their requests. */
   readonly resource: string

@@ -41,7 +41,7 @@ const FAVORS: { readonly [plugin: string]: string } = {
   TaintToleration: 'fewer taints',
 }
 
-/** Why a node that looks fuller in one view can lead: NodeResourcesFit's `LeastAllocated`. */
+/** Explains how a node with less free CPU or memory can still score higher: NodeResourcesFit's `LeastAllocated`. */
 const FREE_ROOM_RULE =
   'Free room averages the free shares of CPU and memory. An unset request counts as 100m or 200Mi.'
 
@@ -53,7 +53,7 @@ const VIEW_NAMES: { readonly [view: string]: string } = {
 }
 
 export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseUp<'scheduler'> }) {
-  // Another mark starts with its own view.
+  // The `key` resets the chosen view when another manifest field is highlighted.
   return <Scheduler key={JSON.stringify(closeUp.mark)} closeUp={closeUp} />
 }
 

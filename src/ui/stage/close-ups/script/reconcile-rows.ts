@@ -14,7 +14,7 @@ export interface ReconcileRow extends Omit<Reconcile, 'outcome'> {
   readonly pod: string
   readonly reads: readonly CallGroup[]
   readonly writes: readonly CallGroup[]
-  /** The number of earlier reconciles that the row also stands for. */
+  /** The number of earlier, similar reconciles that were merged into this row. */
   folded: number
 }
 
@@ -41,7 +41,7 @@ function groupCalls(calls: readonly ScriptCall[]): readonly CallGroup[] {
   })
 }
 
-/** Consecutive rows with the same signature fold. All that succeeded without a write have one. */
+/** Consecutive rows with the same signature are merged. All reconciles that succeeded without a write share one. */
 function signatureOf({ pod, key, reads, writes, outcome, callCount, calls }: ReconcileRow): string {
   const isIdle = writes.length === 0 && outcome === 'done' && callCount === calls.length
   return isIdle ? '' : JSON.stringify([pod, key, reads, writes, outcome])

@@ -26,12 +26,12 @@ export interface Replica {
 }
 
 export interface ScriptView {
-  /** Without a pod, one entry has the last report. */
+  /** If the script has no pod, this is a single placeholder with the script's last report. */
   readonly replicas: readonly Replica[]
   readonly cards: readonly Subject[]
 }
 
-/** What a workload's controller appends to its name. A deleted pod leaves no other trace of its owner. */
+/** The suffix that a controller adds to a workload's name for a pod. Only the name links a deleted pod to its owner. */
 const POD_SUFFIX = /(-[4-9bcdf]{6,10})?-[b-df-hj-np-tv-xz24-9]{5}$|-\d+$/
 
 const workloadOf = (podKey: string) => podKey.replace(POD_SUFFIX, '')

@@ -23,7 +23,7 @@ const OUTCOMES = {
 const useTime = () => useValue(useSession().lab)?.time ?? 0
 const shortName = (pod: string) => pod.replace(/^.+-(?=\w{5}$)/, '…')
 
-/** Draws a user's controller: each replica's queue leads to the reconciles, which read and then write. */
+/** Draws a user-written controller: each replica's work queue, and the reconciles with their reads and writes. */
 export function ScriptCloseUp({ replicas, cards }: ScriptView) {
   const reports = replicas.flatMap(({ report }) => report ?? [])
   const working = reports.filter(({ watched }) => watched.length > 0)

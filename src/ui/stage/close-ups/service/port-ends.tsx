@@ -13,13 +13,13 @@ import { hidesExplanations, spoilersStore } from '../../../session/teaching/spoi
 import { Box, Status } from '../parts'
 import { type Listening, listeningIn } from './port-model'
 
-/** Where the path of a port ends. */
+/** A pod or an endpoint at which requests to a Service's port arrive. */
 export interface PortEnd {
   readonly key: string
   /** Undefined for an endpoint without a known pod. */
   readonly pod: Pod | undefined
   readonly address: string | undefined
-  /** In the form of `portText`. Undefined if the path has no port in this pod. */
+  /** Such as `80` or `53/UDP`. Undefined if the Service's port maps to no port of this pod. */
   readonly port: string | undefined
   /** The name of a `targetPort` that the pod doesn't declare. */
   readonly missingName?: string | undefined
@@ -28,7 +28,7 @@ export interface PortEnd {
 }
 
 const SHOWN_MAX = 3
-/** More pods are inspected than shown, so that one which refuses can come first. */
+/** More pods are inspected than shown, so that a pod that refuses connections can be among those shown. */
 const INSPECTED_MAX = 8
 
 interface Props {

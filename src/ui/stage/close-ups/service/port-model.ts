@@ -13,12 +13,12 @@ import { shortImage } from '#engine/lab/explanations/pod-names'
 import type { PodInspection } from '#engine/lab/inspections/inspection'
 import type { PicturePart } from '#engine/lab/lessons/mark'
 
-/** Formats a port like the item of a mark: `80`, `53/UDP`. */
+/** Formats a port as `80` or `53/UDP`, the form in which `PicturePart.item` names a highlighted port. */
 export const portText = (port: number | string, protocol = 'TCP'): string =>
   protocol === 'TCP' ? `${port}` : `${port}/${protocol}`
 
 export interface Listening {
-  /** `guessed` if a stand-in decides, and `unknown` if the inspection doesn't cover the port. */
+  /** `guessed` if a generic server runs in place of an unknown program. `unknown` if the port can't be inspected. */
   readonly type: 'open' | 'refused' | 'guessed' | 'stopped' | 'unknown'
   /** `nginx listens on 80` */
   readonly text: string
@@ -36,7 +36,7 @@ export function listeningIn(
     const program = shortImage(image).replace(/[:@].*/, '')
     return contents ? { ...contents, program, isGuess: source === 'guessed' } : []
   })
-  // Containers outlive their runtime, which the inspection reads.
+  // The inspection reads the container runtime. If that is down, the containers may still run and listen.
   if (!inspection.machine) return { type: 'unknown', text: '' }
   if (running.length === 0) return { type: 'stopped', text: 'no container runs' }
   const socket = port?.toLowerCase() ?? ''
@@ -60,14 +60,14 @@ export function listeningIn(
   return { type: port ? 'refused' : 'unknown', text }
 }
 
-/** The entries of a container's `ports` that a mark covers. */
+/** The highlighted entries of a container's `ports`, with their workload. */
 export interface Declared {
   readonly workload: KubeObject
   readonly spec: PodSpec
   readonly ports: readonly ContainerPort[]
 }
 
-/** Undefined unless the object is a workload. If the marked port is gone, it takes the others. */
+/** Returns the highlighted `containerPort`, or all ports if it is gone. Undefined unless the object is a workload. */
 export function declaredPorts(
   workload: KubeObject,
   mark: PicturePart | undefined,

@@ -34,7 +34,7 @@ interface FieldProps extends ComponentProps<'span'> {
   readonly mark?: PicturePart | undefined
 }
 
-/** A value under the name of its field. It is outlined if that field is the marked one. */
+/** A value under the name of its field. It is outlined if that is the highlighted manifest field. */
 function Field({ name, mark, children, ...rest }: FieldProps) {
   return (
     <span className="path-field" data-field={name} {...litBy(mark, name)} {...rest}>
@@ -198,7 +198,7 @@ function FromPod({ service: { metadata, spec }, port, mark }: PortProps) {
   )
 }
 
-/** What a headless Service has in the place of the nodes' rules. */
+/** The box for a headless Service's DNS records. Other Services show the node's forwarding here. */
 function Dns({
   port,
   mark,

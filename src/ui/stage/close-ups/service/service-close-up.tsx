@@ -40,8 +40,8 @@ import { fitRows, podRows, requestSums, splitAddress } from './service-model'
 const VIEW_NAMES = { ports: 'Ports', endpoints: 'Endpoints' }
 
 /**
- * A Service from the inside: the path of its ports, or how its pods become
- * endpoints and then rules. For a `containerPort`, the close-up's object is a workload.
+ * Draws how a Service's ports reach its pods, or how its pods become endpoints and then rules on each node. If a
+ * `containerPort` is highlighted, the close-up's object is a workload, and a Service that selects it is drawn.
  */
 export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp<'service'> }) {
   const { objects, mark } = closeUp
@@ -56,7 +56,7 @@ export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp<
   const declared = declaredPorts(object, mark)
   const service = declared ? serviceFor(declared, services) : (object as Service)
   return service ? (
-    // Another mark starts with its own view.
+    // The `key` resets the chosen view when another manifest field is highlighted.
     <ServiceDiagram key={JSON.stringify(mark)} service={service} mark={mark} declared={declared} />
   ) : (
     <DeclaredPorts declared={declared!} pods={pods} />

@@ -6,7 +6,7 @@ import type { RequestCount } from '#engine/lab/traffic/requests'
 import type { ServiceEndpoint } from '../../../kinds/service/endpoints'
 import { perSecondText } from '../../requests/flows'
 
-/** The lines of a column. The last one counts the rest if there are more. */
+/** The most lines in a column. If there are more items, the last line says how many are left out. */
 export const LINES_MAX = 6
 
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare
