@@ -14,15 +14,12 @@ import { about, type Narrator, type ObjectChange, reportAction } from './narrato
 
 type Autoscaler = HorizontalPodAutoscaler
 
-/**
- * Narrates the user's traffic, and what holds a HorizontalPodAutoscaler back. `WorkloadNarrator`
- * reports each resize.
- */
+/** Narrates the user's traffic, and what holds a HorizontalPodAutoscaler back. `WorkloadNarrator` reports scaling. */
 export class AutoscalerNarrator implements Narrator {
   readonly #context: Context<ClusterFacts>
   /** The latest caption about each autoscaler's stabilization window, by its key. */
   readonly #waits = new Map<string, number>()
-  /** The page moves the demo's visitors by stopping all streams, and later starting one. Neither is news. */
+  /** The page moves the demo app's traffic by stopping all streams, and later starting one. Neither gets a caption. */
   #demoVisitors: 'present' | 'moving' | undefined
 
   constructor(context: Context<ClusterFacts>) {
@@ -105,7 +102,7 @@ function failureDraft(before: Autoscaler, after: Autoscaler): CaptionDraft | und
   return { tone: 'warn', reason: 'No metrics', mark: 'failure', text }
 }
 
-/** Words a resize, such as `scaled web from 1 to 3 pods`, after the figures of the decisive metric. */
+/** Puts the deciding metric's value and target in front of `resize`, such as `scaled web from 1 to 3 pods`. */
 export function autoscalingSentences(
   resize: string,
   { decision }: Pick<CauseStep, 'decision'>,

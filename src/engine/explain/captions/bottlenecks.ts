@@ -1,5 +1,5 @@
-// Finds when an overload began and ended, and which workload led it. That takes a series of samples,
-// and a diagnosis describes one instant.
+// Finds when an overload began and ended, and which workload was the main bottleneck. That takes a series of samples,
+// so the diagnosis, which describes one instant, can't do it.
 import type { Pod } from '../../api/generated/core-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import { isReady } from '../../api/machinery/conditions'
@@ -15,17 +15,17 @@ import type { CaptionDraft, Context } from './context'
 import { about, type Narrator, type ObjectChange } from './narrator'
 import { idOf } from './object-index'
 
-/** A pod is behind once its queue has taken this long in two samples, and until it is short again. */
+/** A pod is behind once its requests have queued this long in two samples, until the wait is below `shortWait`. */
 export const longWait = millis(500)
 const shortWait = millis(100)
-/** Fewer than half of a workload's pods make it a bottleneck only with such a wait. */
+/** If fewer than half of a workload's pods are behind, it is a bottleneck only if requests wait this long in one. */
 const singleWaitMin = seconds(3)
 const sampleInterval = seconds(1)
 /** Many pods are sampled less often, which keeps the cost the same. */
 const intervalPerPod = millis(10)
 /** A workload has caught up after this long without a queue, if it has a ready pod. */
 const calmTime = seconds(5)
-/** Without a ready pod, it gets no requests. Its episode then ends silently after this long. */
+/** A workload without a ready pod gets no requests, so its overload ends after this long, without a caption. */
 const episodeIdleMax = seconds(60)
 const phasesMax = 50
 
@@ -38,18 +38,18 @@ interface Behind extends RequestQueue {
 
 /** The time from a workload's first queue until it has caught up. */
 interface Episode {
-  /** Undefined unless it has been the first bottleneck. */
+  /** The overload's period on the timeline. Undefined unless the workload has been the main bottleneck. */
   readonly phase: (Phase & { to?: Micros | undefined }) | undefined
   readonly pod: Pod
-  /** The time of its latest queue. */
+  /** The time of the latest sample in which the workload was overloaded. */
   readonly seenAt: Micros
 }
 
 /** Finds the workloads whose requests wait for CPU time. It samples only after a slow request. */
 export class Bottlenecks implements Narrator {
-  /** Undefined while no pod is behind. */
+  /** The overloaded workloads, the main bottleneck first. Undefined while there are none. */
   current: readonly Bottleneck[] | undefined
-  /** The longest wait in those pods, or 0. */
+  /** The longest time that requests wait in any pod that is behind. 0 if no pod is. */
   waitMicros: Micros = 0
   readonly phases: Phase[] = []
   readonly #context: Context<ClusterFacts>
@@ -88,7 +88,8 @@ export class Bottlenecks implements Narrator {
 
   #sample(now: Micros): void {
     const behind = this.#findBehind()
-    // On a full node, the neighbors of the busiest workload wait too. A near tie changes nothing.
+    // On a full node, other workloads wait too, so the one that uses the most CPU is the main bottleneck. The current
+    // main bottleneck counts double, so that a near tie doesn't change the order.
     const weightOf = ([id, pods]: readonly [string, readonly Behind[]]) =>
       pods.reduce((sum, { cpuMillis }) => sum + cpuMillis, 0) *
       (id === this.current?.[0]?.workload ? 2 : 1)
@@ -103,7 +104,7 @@ export class Bottlenecks implements Narrator {
     }
   }
 
-  /** Chance gives one of many pods a queue now and then, although the workload keeps up. */
+  /** Whether a workload is overloaded. One of many pods can have a queue by chance, although the workload keeps up. */
   #isOverloaded(id: string, pods: readonly Behind[]): boolean {
     return (
       this.current?.some(({ workload }) => workload === id) ||

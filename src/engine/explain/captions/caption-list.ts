@@ -6,15 +6,12 @@ import { type Micros, seconds } from '../../sim/time'
 /** The number of captions that a run keeps. Older captions are dropped. */
 export const captionsMax = 1000
 
-/** Happenings less than this apart can share a caption, even if another caption lies between. */
+/** Steps less than this far apart can share a caption, even if another caption was added between them. */
 const simultaneous: Micros = seconds(1)
 
 export type CaptionUpdate = Partial<Omit<Caption, 'id' | 'time' | 'step'>>
 
-/**
- * The latest captions of a run, in the order of their steps. A caption is never moved, so a cause
- * stays before its effects.
- */
+/** The latest captions of a run, in the order of their steps. None is moved, so a cause stays before its effects. */
 export class CaptionList {
   /** Increases with every change of the list. */
   version = 0

@@ -18,7 +18,7 @@ export interface CaptionMachine {
   readonly zone?: string | undefined
 }
 
-/** A request of a traffic stream, or a load of the browser, that has ended. */
+/** A finished request of a traffic stream, or a finished page load in the user's simulated browser. */
 export interface Visit {
   /** Its position among the visits of all streams, in the order in which they began. */
   readonly number: number
@@ -27,7 +27,7 @@ export interface Visit {
   readonly responses?: readonly TrafficResponse[]
   /** The first of its responses that failed. Undefined if it succeeded. */
   readonly failure: TrafficResponse | undefined
-  /** True for a load of the user's browser. */
+  /** True for a page load in the user's simulated browser. */
   readonly isLoad?: true
 }
 
@@ -49,7 +49,7 @@ export interface ClusterFacts {
   etcd(): QuorumFacts
   /** Without `onlyId`, it reads every pod. Call it after a command or from `observeAt`, and not during a write. */
   diagnose(onlyId?: string): Diagnosis
-  /** Returns the phases of the user's actions. */
+  /** Returns the periods that followed the user's actions, such as `waiting for worker-2`, for the timeline. */
   phases(): readonly Phase[]
   outages(): readonly Outage[]
   /** Returns the usage of the running pods, by `namespace/name`. */

@@ -85,7 +85,7 @@ export class ComponentNarrator implements Narrator {
     const isTyped =
       isClean && this.#causeOf(cause?.verb === 'stop' ? cause : step)?.verb === 'typeLine'
     const isExpected = exitCode === 0 || isTyped || cause?.verb === 'crashProcess'
-    // Without a quorum, the leaders' exits follow from what another caption has reported.
+    // Without an etcd quorum, components lose their leader Leases and exit. The caption about the quorum covers that.
     if (isExpected || facts.machine(machine)?.power !== 'on' || !quorumOf(facts.etcd()).holds)
       return
     const timer = `exit ${machine} ${actor} ${step.decision?.saw}`
@@ -107,14 +107,14 @@ export class ComponentNarrator implements Narrator {
     return this.#context.record.step(because[0] ?? 0)
   }
 
-  /** The kubelets of several masters begin to stop a static pod together, but its exits can lie apart. */
+  /** Reports a static pod's stop when it begins. Several masters begin together, but their exits can be far apart. */
   #narrateStaticPodStop(step: CauseStep): void {
     const { container } = step.detail as ContainerDetail
     if (components.includes(container) && step.object?.name === `${container}-${step.machine}`)
       this.#narrateSwitch(step, container, 'stopped')
   }
 
-  /** Does nothing unless a typed line has caused the step. The line's machines share a caption. */
+  /** Narrates a component's start or stop if a typed command caused it. One command's machines share a caption. */
   #narrateSwitch(step: CauseStep, component: string, how: 'stopped' | 'started'): void {
     const context = this.#context
     const line = this.#causeOf(step)
@@ -131,7 +131,7 @@ export class ComponentNarrator implements Narrator {
     if (how === 'stopped') this.#stops.set(component, { ...group, key })
   }
 
-  /** A notice gets one caption, even if the component restarts or other machines have it too. */
+  /** Reports a setting that a simulated component ignores. Restarts and other machines don't repeat the caption. */
   #onNotice({ actor, machine, detail }: CauseStep): void {
     const timer = `notice ${actor} ${detail}`
     if (this.#context.repeatsWithin(timer, crashLoopWindow)) return

@@ -18,7 +18,7 @@ export interface CaptionGroup {
   readonly names: readonly string[]
 }
 
-/** A caption has one time, so it takes in no happening that is later than this. */
+/** A caption shows a single time, so a step is merged into it only within this time after its earlier steps. */
 export const captionSpanMax: Micros = seconds(20)
 /** The most names in a group. A further name starts a new caption. */
 const groupSizeMax = 1000
@@ -51,11 +51,11 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
     string,
     { readonly failure: ProbeFailure; readonly time: Micros }
   >()
-  /** Whose memory had run out at the latest OOM kill, by the key of an existing pod. */
+  /** Whether the latest OOM kill hit the container's limit, the pod's limit or a full node, by the pod's key. */
   readonly oomScopes = new Map<string, ContainerDetail['oom']>()
   /** When the latest crash back-off ends, by the key of an existing pod and its container's name. */
   readonly backOffEnds = new Map<string, Map<string, Micros>>()
-  /** Why each container last exited, if that is known, by the key of an existing pod and its name. */
+  /** Why each container last exited, if that is known, by the key of an existing pod and the container's name. */
   readonly crashReasons = new Map<string, Map<string, CrashReason | undefined>>()
   /** The time and the id of the step that is being narrated. */
   now: Micros = 0
@@ -94,7 +94,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
     })
   }
 
-  /** Whether the current step can join a caption. Two actions never share one. */
+  /** Whether the current step can be merged into the caption `id`. Two actions of the user never share a caption. */
   canExtend(id: number): boolean {
     return this.captions.canExtend(id, this.now, this.record.step(this.step)?.action?.id)
   }

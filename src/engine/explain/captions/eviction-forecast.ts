@@ -1,4 +1,4 @@
-// Words when the taint eviction controller deletes the pods of NotReady Nodes.
+// Writes the forecast of when the taint eviction controller will delete the pods of NotReady Nodes.
 import type { Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -71,7 +71,7 @@ function evictionTimes(
   nodes: readonly string[],
 ): (pod: Pod) => Micros | undefined {
   if (!facts) return (pod) => evictionTime(index.node(pod.spec.nodeName ?? ''), pod, 0)?.at
-  // A machine that is on its way back keeps its pods, and one that shuts down ends them first.
+  // Count only machines that stay down. A recovering one keeps its pods, and one that shuts down stops them first.
   const lost = new Set(
     nodes.filter((node) => facts.diagnose(machineId(node)).entries[0]?.state === 'stuck'),
   )

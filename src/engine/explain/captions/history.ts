@@ -9,7 +9,7 @@ import type { Narrator, ObjectChange } from './narrator'
 import { idOf } from './object-index'
 import { isWorkloadKind, workloadProgress } from './workload-progress'
 
-/** A run has at most this many buckets. When it outgrows them, every two are merged. */
+/** The most time buckets of the timeline's chart. When a run outgrows them, each pair of neighbors is merged. */
 export const bucketsMax = 512
 const workloadsMax = 100
 /** With more pods than this, their usage isn't measured. */
@@ -33,7 +33,7 @@ export class RunRecorder implements Narrator {
     this.#context = context
   }
 
-  /** While requests wait, it omits the latest visits, because only the fast ones have ended. */
+  /** Returns the chart's data. While requests queue, it omits the latest visits, as only the fast ones have ended. */
   inspect(workload: string | undefined, now: Micros, waitMicros: Micros): HistoryInspection {
     const until = waitMicros > 0 ? now - Math.min(waitMicros, visitTimeout) - seconds(1) : now
     const visits = this.#visits.flat().filter(({ at }) => at <= until)

@@ -5,7 +5,7 @@ import type { Context } from './context'
 
 /** A pause of this length ends a burst. */
 const pause: Micros = seconds(5)
-/** A burst is muted after this many writes, or after fewer if it has already made many captions. */
+/** A script's burst of writes gets no more captions after `writesMax` writes, or sooner if it caused many captions. */
 const writesMax = 100
 const captionedWritesMax = 20
 
@@ -18,8 +18,8 @@ interface Burst {
 const removesDemo = ({ actor, verb }: CauseStep) => actor === 'kubarium' && verb !== 'create'
 
 /**
- * Replaces the captions of a script that writes without a pause, and of its effects, with one. The
- * demo's removal and its effects get one too.
+ * Replaces the captions of a script that writes without a pause, and those of its effects, with a single caption. It
+ * does the same when Kubarium removes its demo app.
  */
 export class HotLoopFilter {
   readonly #context: Context

@@ -7,7 +7,7 @@ import { leaderRoles } from './leaders'
 import { machineSubjects, type Narrator, type ObjectChange } from './narrator'
 
 const kubeadmVerbs = ['resetMachine', 'initCluster', 'finishPhase']
-/** Every new Node lacks a network until it has a pod CIDR, which takes less time than this. */
+/** How long to wait before reporting a Node without a pod network. Every new Node lacks one until it has a pod CIDR. */
 const networkDelay = seconds(8)
 
 /** Narrates `kubeadm reset`, and how the cluster of a `kubeadm init` comes up. */

@@ -7,7 +7,7 @@ import { machineSubjects, type Narrator, type ObjectChange, subjectOf } from './
 /** Narrates a shutdown from a shell, a kubelet without a certificate, and workloads' rejected pods. */
 export class KubeletNarrator implements Narrator {
   readonly #context: Context
-  /** The workload and reason of each node's last rejection, which replacements may repeat forever. */
+  /** The owner and reason of the last pod that each kubelet rejected. Replacements that fail alike get no caption. */
   readonly #rejections = new Map<string, string>()
 
   constructor(context: Context) {

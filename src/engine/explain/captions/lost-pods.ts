@@ -87,7 +87,7 @@ export class LostPodNarrator implements Narrator {
     const owner = controllerOf(pod)?.kind
     for (const loss of this.#losses)
       if (loss.replacements.has(keyOf(pod))) this.#losses.delete(loss)
-    // A script's and a controller's own deletions have other captions.
+    // A pod that a controller or a user's script deletes, as in a scale-down, is covered by other captions.
     if (step.pod || (reason === 'deleted' && ![unknownActor, 'user'].includes(step.actor))) return
     if (!node || !label || (!workload && !bareReasons.includes(reason))) return
     // A DaemonSet's pod is tied to its node, so it isn't replaced elsewhere.
@@ -169,7 +169,7 @@ export class LostPodNarrator implements Narrator {
       loss.replacements.set(key, pod)
       loss.readyCount += Number(isReady(pod)) - Number(isReady(before))
       const isDone = loss.readyCount === loss.expectedCount
-      // The workload's own captions report a replacement's problem, and its end.
+      // If a replacement has a problem, `WorkloadNarrator` takes over, and reports both the problem and the recovery.
       if (isDone || troubleOf(pod, this.#context)) this.#losses.delete(loss)
       if (isDone) this.#context.add(replacedDraft(loss, pod))
     }

@@ -173,7 +173,7 @@ export class Narration {
     this.#narrators = [...createNarrators(context), this.#history, this.bottlenecks]
   }
 
-  /** A restore changes objects without writes. It starts a new Raft log, so the index goes back. */
+  /** Detects an etcd restore, which changes objects without writes. It starts a new Raft log, so the index drops. */
   #detectRestore({ commit }: Write): void {
     const isRestored = commit.raftIndex < this.#raftIndex
     this.#raftIndex = commit.raftIndex

@@ -23,7 +23,7 @@ export interface ObjectChange<T extends KubeObject = KubeObject> {
 /** The actor of a write to a real cluster that no built-in component is known to have made. */
 export const unknownActor = ''
 
-/** Words an action on one object. `effect` continues the sentence: `, so its pods stop`. */
+/** Returns the caption text for an action on one object. `effect` continues the sentence: `, so its pods stop`. */
 export function reportAction(object: string, verb: string, effect = ''): ActionCaption {
   return { text: `${object} ${verb}${effect}.`, action: { verb, objects: [object] } }
 }

@@ -6,10 +6,10 @@ import type { Context } from './context'
 import { type Narrator, type ObjectChange, subjectOf, subjectsMax } from './narrator'
 import { troubleReasons } from './pod-trouble'
 
-/** A standby has taken over a released Lease, and bound the pod, after this time. */
+/** The caption waits this long, which is enough for a standby scheduler to take a released Lease and bind the pod. */
 const takeoverTime = seconds(3)
 
-/** Narrates new pods that stay Pending without a scheduler. Nothing is written about them. */
+/** Narrates new pods that stay Pending because no scheduler is active. No write reports that, so it uses a timer. */
 export class NoSchedulerNarrator implements Narrator {
   readonly #context: Context<ClusterFacts>
 

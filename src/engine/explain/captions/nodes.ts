@@ -21,19 +21,19 @@ import { isBeingScaledDown } from './provider'
 /** A node's sandbox failures share one caption, until there has been none for this long. */
 const sandboxRetryWindow = minutes(2)
 
-/** The taint eviction controller has seen a write after this time. */
+/** How long to wait after a write before forecasting evictions, so that the taint eviction controller has seen it. */
 const forecastDelay = millis(100)
-/** A controller manager that takes over has scheduled its evictions after this time. */
+/** How long a controller manager that has just become the leader needs to schedule its evictions. */
 const takeoverDelay = seconds(2)
 
 /** Narrates Nodes: joining, missed heartbeats, recovery, cordons and deletion. */
 export class NodeNarrator implements Narrator {
   readonly #context: Context
-  /** The caption that each NotReady Node shares with others, by node name. */
+  /** The caption of each NotReady Node, by node name. Nodes that fail together share a caption. */
   readonly #notReady = new Map<string, CaptionGroup>()
   /** The Nodes that have not been Ready since they registered, or since their machine booted. */
   readonly #starting = new Map<string, 'new' | 'rebooted'>()
-  /** The delays of the pending revisions of the forecasts. */
+  /** The delays for which an update of the eviction forecasts is already scheduled, so that none is scheduled twice. */
   readonly #pendingRevisions = new Set<Micros>()
 
   constructor(context: Context) {
@@ -150,7 +150,7 @@ export class NodeNarrator implements Narrator {
     }
   }
 
-  /** Describes the timeout for which the node controller marked a Node, and when it started. */
+  /** Describes why the node controller marked a Node as NotReady, such as `sent no heartbeat for 50 s`. */
   #silenceText(name: string, { because }: CauseStep): string {
     const timeout = this.#context.record.step(because[0] ?? 0)
     const isOwn = timeout?.actor === 'node-controller' && timeout.object?.name === name
@@ -197,7 +197,7 @@ export class NodeNarrator implements Narrator {
     })
   }
 
-  /** Takes a Node out of its NotReady caption's forecast. */
+  /** Stops tracking a Node as NotReady, and removes its pods from the eviction forecast of its caption. */
   #forget(name: string): void {
     const group = this.#notReady.get(name)
     this.#notReady.delete(name)

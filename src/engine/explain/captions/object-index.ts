@@ -46,7 +46,7 @@ export class ObjectIndex {
   readonly #podsByNode = new Map<string, Map<string, Pod>>()
   readonly #podsByClaim = new Map<string, Map<string, Pod>>()
   readonly #attachmentsByVolume = new Map<string, Map<string, VolumeAttachment>>()
-  /** Undefined after a write that may have added or removed a name. */
+  /** A cache of the objects' names for `nameOf`. It is reset to undefined when a write may add or remove a name. */
   #names: NameIndex | undefined
 
   /** Applies a write. `after` is undefined if the write removed `object`. */

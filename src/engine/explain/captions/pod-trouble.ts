@@ -1,5 +1,5 @@
-// Finds for a caption why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
-// That write is in the past, so the diagnosis can't be used, but its causes and their words are shared.
+// Finds why a pod doesn't run, for a caption, from the status that its kubelet or the scheduler wrote. The diagnosis
+// describes only the present, so it can't be used for a past write, but this file reuses its causes and their texts.
 
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
@@ -53,7 +53,7 @@ export function troubleOf(pod: Pod, context: Context): PodTrouble | undefined {
   return pendingTrouble(pod) ?? unreadyTrouble(pod, context)
 }
 
-/** Returns the sentences for a problem. `lead` is a clause about what has it: `web isn't ready`. */
+/** Returns the sentences for a pod's problem. `lead` is the first sentence, such as `web isn't ready`. */
 export const troubleText = (lead: string, { cause }: PodTrouble): string =>
   `${lead}. ${wordsOf(cause)[1]}`
 
@@ -69,7 +69,6 @@ function waitingTrouble({ state, image }: ContainerStatus): PodTrouble | undefin
   return { kind: 'config', cause }
 }
 
-/** Detects a container in a crash loop. */
 function crashTrouble(status: ContainerStatus, pod: Pod, context: Context): PodTrouble | undefined {
   const { state, lastState, name: container } = status
   const cannotRun = state?.waiting?.reason === 'RunContainerError' && status.restartCount > 0

@@ -13,10 +13,7 @@ import {
 /** What is low on a Node that has each pressure condition. */
 const shortages = { MemoryPressure: 'memory', DiskPressure: 'disk space', PIDPressure: 'PIDs' }
 
-/**
- * Narrates the pressure conditions of Nodes, and resizes that don't fit. `LostPodNarrator` reports the
- * evictions.
- */
+/** Narrates the pressure conditions of Nodes, and pod resizes that don't fit. `LostPodNarrator` reports evictions. */
 export class PressureNarrator implements Narrator {
   readonly #context: Context
 

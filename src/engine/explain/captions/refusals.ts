@@ -21,7 +21,7 @@ export function narrateRefusal(context: Context, refusal: Refusal, step: CauseSt
     reason: reason ?? 'Refused',
     text: `You tried to ${requestText(step, refusal)}. ${outcomeText(refusal)} (${status}).${why}`,
     isInput: true,
-    // A drain's result names the budget that refuses its evictions, and a denial is a result itself.
+    // The result line already reports an eviction that a PodDisruptionBudget refuses (429), and an authorizer's denial.
     isUndiagnosed: code !== 429 && refusal.trace.authorization?.allowed !== false,
     // A missing or existing object is clear from kubectl's own message.
     isMinor: code === 404 || code === 409,

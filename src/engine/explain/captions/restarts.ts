@@ -49,7 +49,7 @@ export class RestartNarrator implements Narrator {
     this.#narrateOomKill(step)
   }
 
-  /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
+  /** Narrates an OOM kill on a node that ran out of memory. In a pod's status, it looks like a kill at the limit. */
   #narrateOomKill({ object, detail, machine }: CauseStep): void {
     const context = this.#context
     const key = `${object?.namespace}/${object?.name}`
@@ -99,7 +99,7 @@ export class RestartNarrator implements Narrator {
     }))
   }
 
-  /** Whether the container's last run began before its machine booted. The machine's caption covers it. */
+  /** Whether a container restarted because its machine rebooted. The caption about the machine already covers that. */
   #followsReboot(pod: Pod, { lastState }: ContainerStatus): boolean {
     const context = this.#context
     const started = context.timeOf(lastState?.terminated?.startedAt) ?? 0

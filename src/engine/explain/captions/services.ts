@@ -11,7 +11,7 @@ import { jsonEqual } from '../../std/json-equal'
 import type { Context } from './context'
 import { type Narrator, type ObjectChange, subjectOf } from './narrator'
 
-/** How long a Service may select no pods without a caption. A manifest often creates it first. */
+/** How long a Service may select no pods without a caption. A manifest often creates the Service before the pods. */
 const emptyGracePeriod = seconds(3)
 /** The time for a change of the endpoints to reach kube-proxy's rules. */
 const propagationDelay = seconds(1)
@@ -21,7 +21,7 @@ interface Selection {
   /** The numbers of matching pods that aren't being deleted: all of them, and the ready ones. */
   pods: number
   ready: number
-  /** The selector for which the latest caption reports no pods. Undefined if it doesn't. */
+  /** The selector that the Service's latest caption reported as matching no pods. Undefined if there is none. */
   reported: Service['spec']['selector']
   /** Whether the present selector has ever matched a pod, and so is no typo. */
   hasMatched: boolean
@@ -43,7 +43,7 @@ export class ServiceNarrator implements Narrator {
       const selection = this.#selections.get(
         `${namespace}/${labels?.['kubernetes.io/service-name']}`,
       )
-      // The caption then reports this write, so that Why leads through the EndpointSlice.
+      // Checking again attaches the caption to this write, so that Explain's causes lead through the EndpointSlice.
       if (selection) this.#check(selection)
     }
     if (change.kind !== 'Pod') return

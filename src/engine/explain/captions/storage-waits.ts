@@ -21,7 +21,7 @@ import { type Narrator, type ObjectChange, subjectOf } from './narrator'
 const settleTime = seconds(2)
 const timerKey = 'storage waits'
 
-/** A claim or a pod that waits, with the caption's text. */
+/** A claim that is still Pending, or a pod that can't get its volume, with the text of its caption. */
 interface Waiter {
   readonly object: KubeObject
   readonly text: string

@@ -30,7 +30,7 @@ function disksWere(names: readonly string[], noun = 'disk'): string {
   return `The ${pluralize(length, noun)} of ${claimsText(names)} ${pluralize(length, 'was')}`
 }
 
-/** A directory on a node is no disk. */
+/** Captions call a hostPath or local volume a "volume", because it is only a directory, and any other a "disk". */
 const nounOf = (volume: PersistentVolume | undefined) =>
   volume?.spec.hostPath || volume?.spec.local ? 'volume' : 'disk'
 

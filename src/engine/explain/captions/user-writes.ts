@@ -7,7 +7,7 @@ import { changesStatus, helmAction, writtenRevision } from '../stories/helm-step
 import type { Context } from './context'
 import { namesOrCount, reportAction, subjectOf } from './narrator'
 
-/** The kinds whose creation and deletion are news. Writes to other kinds are only in the transcript. */
+/** The kinds whose creation and deletion get a prominent caption. Other kinds appear only in the transcript. */
 const newsKinds = ['Pod', 'Job', 'CronJob', 'ReplicaSet', 'Namespace']
 
 /** Adds the caption for a write of the user, or of an unknown actor, that no narrator has reported. */
@@ -54,7 +54,7 @@ function narrateRevision(context: Context, revision: HelmRevision): void {
     ...reportAction('Helm', helmAction(revision)),
     namespace,
     isInput,
-    // Without --wait, a release is deployed at once, and its rollout is the news.
+    // Without --wait, Helm marks a release as deployed at once, so the captions of its rollout matter more.
     isMinor: !isInput && status !== 'failed',
   })
 }

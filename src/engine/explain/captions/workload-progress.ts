@@ -21,16 +21,10 @@ export interface WorkloadProgress {
   readonly updated: number
   /** The number of the workload's pods, including those of old pod templates. */
   readonly total: number
-  /**
-   * The number of pods that the controller will update by itself. A partition lowers it, and
-   * OnDelete makes it 0.
-   */
+  /** The number of pods that the controller will update by itself. A partition lowers it, and OnDelete makes it 0. */
   readonly updateTarget: number
   readonly partition: number
-  /**
-   * Whether the update strategy is OnDelete, where a pod gets the latest template only when the
-   * user deletes it.
-   */
+  /** Whether the update strategy is OnDelete, where a pod gets the latest template only when the user deletes it. */
   readonly isOnDelete: boolean
   /** Whether the status describes the latest spec. */
   readonly isObserved: boolean
@@ -38,15 +32,9 @@ export interface WorkloadProgress {
   readonly isSettled: boolean
   /** Whether the pods start one at a time from ordinal 0, as under the OrderedReady policy. */
   readonly isOrdered: boolean
-  /**
-   * The Deployment's `progressDeadlineSeconds`, once that deadline is exceeded. Undefined before
-   * then.
-   */
+  /** The Deployment's `progressDeadlineSeconds`, once that deadline is exceeded. Undefined before then. */
   readonly exceededDeadline?: number
-  /**
-   * Why the API server forbids the workload's new pods, such as an exceeded quota. Undefined if it
-   * doesn't.
-   */
+  /** Why the API server forbids the workload's new pods, such as an exceeded quota. Undefined if it doesn't. */
   readonly rejection?: string
   readonly template: PodTemplateSpec
   readonly images: string

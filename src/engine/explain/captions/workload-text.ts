@@ -3,10 +3,7 @@ import { formatCount, formatList } from '../../lab/explanations/words'
 import { type Statement, statementsOf, wordsOf } from '../statements/statement'
 import type { WorkloadProgress } from './workload-progress'
 
-/**
- * The change or problem that moved a workload away from its desired state. `nodes` means that a
- * DaemonSet's node count changed.
- */
+/** Why a workload left its desired state. `nodes` means that the number of a DaemonSet's nodes changed. */
 export type WorkloadCause =
   | { readonly kind: 'created' | 'updated' | 'restarted' | 'rolled-back' | 'trouble' }
   | { readonly kind: 'scaled' | 'nodes'; readonly from: number }
@@ -104,7 +101,7 @@ interface TroubleScope {
   readonly serving: number | undefined
 }
 
-/** Returns a clause about what has a workload's problem. In a stuck update, old pods keep serving. */
+/** Returns the start of a caption about a problem, such as `web isn't ready` or `The update of web is stuck`. */
 export function troubleLead({
   progress: { name, desired },
   affected,

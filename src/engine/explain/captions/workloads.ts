@@ -130,7 +130,7 @@ export class WorkloadNarrator implements Narrator {
     this.#updateEpisode(id)
   }
 
-  /** Its name is the one for a caption. */
+  /** Returns a workload's progress, with its name for captions, which includes the namespace if it is ambiguous. */
   #progressOf(workload: RollingWorkload): WorkloadProgress {
     return { ...workloadProgress(workload), name: this.#context.index.nameOf(workload) }
   }
@@ -294,7 +294,7 @@ export class WorkloadNarrator implements Narrator {
     captions.revise(episode.caption, { progress: this.#progressText(workload, episode) })
   }
 
-  /** Undefined once a problem has its own caption, and for a workload that only sheds pods. */
+  /** Returns a text like `2 of 3 pods ready.` Undefined once a problem has a caption, or when scaling down. */
   #progressText(workload: RollingWorkload, episode: Episode): string | undefined {
     const { ready, desired, total, isObserved } = workloadProgress(workload)
     if (episode.reports.size > 0) return undefined
@@ -319,7 +319,7 @@ export class WorkloadNarrator implements Narrator {
     const mark = reports.size > 0 ? 'recovery' : 'rollout'
     newNodes.clear()
     this.#endEpisode(id)
-    // The autoscaler's figures stay the latest news.
+    // The end of an autoscaler's scaling is minor, so that the caption with its metrics remains the one on display.
     const isMinor = isAutoscaled && cause.kind === 'scaled' && reports.size === 0
     const prominence = isMinor ? { isMinor } : ({ mark } as const)
     if (text) this.#context.add({ ...about(workload), tone: 'good', reason, text, ...prominence })

@@ -8,8 +8,8 @@ const lookBack: Micros = seconds(3)
 const measurementsMax = 100
 
 /**
- * Measures how much later than their timestamps writes arrive, as when a watch resumes or a clock is
- * off. That dates the writes that leave no timestamp: resizes and removals.
+ * Measures how long after their timestamps writes reach the page, as when a watch resumes or a clock is off. The lag is
+ * used to estimate the time of the writes that leave no timestamp: scalings and removals.
  */
 export class ArrivalLag {
   /** Each change of the lag by more than `timeTolerance`, oldest first. */

@@ -5,7 +5,7 @@ import { type Micros, millis } from '../../sim/time'
 export interface Arrival {
   readonly object: KubeObject
   readonly isDeleted: boolean
-  /** False for a list, whose differences from the known objects are never news. */
+  /** False if the object came from a list request. Changes that only a list reveals get no captions. */
   readonly isWatchEvent: boolean
   /** Microseconds since the Unix epoch, by the API server's clock. */
   readonly time: Micros

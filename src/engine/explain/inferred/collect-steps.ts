@@ -15,7 +15,7 @@ export function collectSteps(object: KubeObject, index: ObservationIndex): reado
     ...deletionSteps(object, index),
   ]
   const distinct = merge(traces, (a, b) => (isSameHappening(a, b) ? a : undefined))
-  // The order of the resizes within one second is unknown, and so is which of them a pod is due to.
+  // A ReplicaSet's scalings within one second are merged, because their order and their pods can't be told apart.
   const steps = merge(distinct, (a, b) =>
     a.replicas && a.type === b.type && a.time === b.time ? combineScalings(a, b) : undefined,
   )

@@ -85,7 +85,7 @@ function deleterOf(object: KubeObject, time: number, index: ObservationIndex): D
     const evidence = [{ source: 'Owner reference', text: `${labelFor(owner)}, which was deleted` }]
     return { actor: garbageCollector, verb: 'deleted', evidence }
   }
-  // Without an owner, the watched actor is only a guess.
+  // The actor that was inferred from the watch event depends on the owner's state, so it needs a visible owner.
   const watched = owner && index.writesOf(object).find(({ step }) => step.verb === 'delete')
   return { actor: watched?.step.actor ?? unknownActor, verb: 'deleted', evidence: [] }
 }

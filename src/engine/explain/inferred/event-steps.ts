@@ -12,7 +12,7 @@ type Wording = Pick<InferredStep, 'type' | 'text' | 'plural' | 'variant'>
 
 const messageStartLength = 200
 
-/** The Events that are only evidence for a step of a dependent, or that repeat another Event. */
+/** The Events that get no step, because they repeat another Event, or only confirm a step found elsewhere. */
 const skippedReasons: ReadonlySet<string> = new Set([
   'ScalingReplicaSet',
   'SuccessfulCreate',
@@ -26,7 +26,7 @@ const skippedReasons: ReadonlySet<string> = new Set([
   'NodeSchedulable',
 ])
 
-/** The kubelet follows the Event with a failed pull's real error by one with only this message. */
+/** After the Event with a failed pull's real error, the kubelet sends a second Event with only this message. */
 const repeatedPullError = /^Error: (ErrImagePull|ImagePullBackOff)$/
 
 /** The components that report Events under another name than the one in the simulator's record. */

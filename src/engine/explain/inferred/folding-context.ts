@@ -17,10 +17,7 @@ interface Burst {
   text: string
 }
 
-/**
- * The narrators' context for a real cluster, where hundreds of workloads can change at once. It folds
- * such a burst into a few captions.
- */
+/** The narrators' context for a real cluster. If hundreds of workloads change at once, it adds only a few captions. */
 export class FoldingContext extends Context<undefined> {
   /** The latest burst, by the captions' reason and by whether the page hides them by default. */
   readonly #bursts = new Map<string, Burst>()
@@ -46,7 +43,7 @@ export class FoldingContext extends Context<undefined> {
       this.captions.revise(burst.id, { text: `${burst.text} ${others} followed.` })
       this.captionedStep = this.step
     }
-    // A narrator's revision would drop the count, so it gets no id.
+    // Return no id, so that the narrator can't revise this caption, which would erase its count of similar changes.
     return 0
   }
 }

@@ -1,4 +1,4 @@
-// Answers Follow and Why for a real cluster, from owner references, Events and conditions. Like
+// Infers causes and effects in a real cluster for the Explain panel, from owner references, Events and conditions. Like
 // kspan, it can only guess the causes.
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -82,19 +82,19 @@ function latestState(graph: StepGraph, root: KubeObject): InferredStep | undefin
   return deletion ?? steps.findLast(hasProblem) ?? steps.findLast(isTelling)
 }
 
-/** Returns the object's latest change. A resize that no known change explains stands for its own. */
+/** Returns the object's latest change. The scaling of one of its ReplicaSets counts too, if it has no known cause. */
 function latestChange(graph: StepGraph, root: KubeObject): InferredStep | undefined {
   const steps = stepsInTree(graph, root).filter((step) => {
     if (step.object.metadata.uid !== root.metadata.uid)
       return !!step.replicas && !graph.causeOf(step)
     return /^(create|change|delete|scaleUp|scaleDown|notReady)$/.test(step.type)
   })
-  // A change in the second of the creation sorts before it.
+  // A change in the same second as the creation is sorted before the creation, although it happened later.
   const last = steps.at(-1)
   return (last?.type === 'create' && steps.at(-2)) || last
 }
 
-/** Returns the chain of causes that ends at `last`. Where it breaks, it continues with the owner. */
+/** Returns the chain of causes that ends at `last`. Where a cause is unknown, the chain continues with `originOf`. */
 export function stepsLeadingTo(graph: StepGraph, last: InferredStep): InferredSteps {
   const chain = new Set<InferredStep>()
   const missingLinks = new Set<string>()
@@ -113,7 +113,7 @@ export function stepsLeadingTo(graph: StepGraph, last: InferredStep): InferredSt
   return { steps: kept, missingLinks: [...missingLinks].slice(0, 1) }
 }
 
-/** Returns the step that made a step without a known cause possible, such as its owner's creation. */
+/** For a step without a known cause, returns an earlier step that it required, such as the creation of the owner. */
 function originOf(graph: StepGraph, step: InferredStep): InferredStep | undefined {
   const { type, object, replicas } = step
   if (type === 'change' || type === 'delete' || type === 'notReady') return undefined
@@ -144,7 +144,7 @@ export function stepsFollowing(graph: StepGraph, first: InferredStep): InferredS
     const cause = step.time >= first.time - timeTolerance ? graph.causeOf(step) : undefined
     if (cause && !effects.get(cause)?.push(step)) effects.set(cause, [step])
   }
-  /** A step's place in the story: its time and its rank within that second, never before its cause's. */
+  /** Each step's sort key: its time, and its rank within that second. Both are raised so that it follows its cause. */
   const places = new Map([[first, { time: first.time, rank: -1 }]])
   for (const [cause, { time, rank }] of places) {
     for (const step of effects.get(cause) ?? []) {

@@ -73,7 +73,7 @@ export interface InferredStep {
   readonly replicas?: { readonly from: number | undefined; readonly to: number }
 }
 
-/** How far the times of one happening can differ, between two timestamps or on their way to the page. */
+/** How much two times can differ and still belong to one step, such as an Event's timestamp and a write's arrival. */
 export const timeTolerance: Micros = seconds(2)
 
 export function floorToSecond(time: Micros): Micros {

@@ -28,7 +28,7 @@ const rowsMax = 100
 const eventTtl: Micros = minutes(60)
 const expiryCaveat = 'Events expire, after an hour by default, so steps may be missing.'
 
-/** Answers Follow, Why and Explain for a real cluster, as `Stories` does from the simulator's record. */
+/** Infers the Explain panel's causes and effects for a real cluster. `Stories` is the simulator's counterpart. */
 export class InferredStories {
   readonly #source: StorySource
   #graph: { readonly observations: Observations; readonly graph: StepGraph } | undefined
@@ -46,7 +46,7 @@ export class InferredStories {
     const first = inferred?.steps[0]
     if (!inferred || !first) return undefined
     const folded = foldRows(inferred.steps, graph.index)
-    // A row's step is negative, unlike a caption's. A changed step makes the page reload its details.
+    // Rows get negative step ids, unlike captions. A row that has grown gets a new id, so the page reloads its details.
     const ids = new Map([...this.#rows].map(([id, { key, count }]) => [`${key} ${count}`, id]))
     const idOf = ({ key, count }: InferredRow) => ids.get(`${key} ${count}`) ?? --this.#lastRowId
     this.#rows = new Map(folded.slice(0, rowsMax).map((row) => [idOf(row), row]))

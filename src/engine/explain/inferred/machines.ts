@@ -8,7 +8,7 @@ const CONTROL_PLANE_ROLES = ['control-plane', 'master', 'controlplane', 'etcd']
 /** The prefixes of the taints that Kubernetes adds and removes as a Node's state changes. */
 const STATE_TAINT_PREFIXES = ['node.kubernetes.io/', 'node.cloudprovider.kubernetes.io/']
 
-/** What the API doesn't say about any machine. */
+/** Placeholders for the properties of a machine that the Kubernetes API doesn't report. */
 const UNKNOWN = { power: 'unknown', processes: [], links: [], since: 0 } as const
 
 /** Reads the same labels as `findNodeRoles`, which fills the ROLES column of `kubectl get nodes`. */

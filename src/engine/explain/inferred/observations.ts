@@ -1,4 +1,4 @@
-// Everything that the page knows about a real cluster's past, indexed for Follow and Why.
+// Everything that the page knows about a real cluster's past, indexed for the Explain panel.
 import type { Event, Pod } from '../../api/generated/core-v1'
 import type { ManagedFieldsEntry } from '../../api/generated/meta-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
@@ -90,7 +90,7 @@ export class ObservationIndex {
     return this.#podsByNode.get(metadata.name) ?? []
   }
 
-  /** Leaves out the Events of an earlier object of the same name. A kubelet uses its name as UID. */
+  /** Omits the Events of an earlier object of the same name. A kubelet's Events have the Node's name as its UID. */
   eventsOf({ kind, metadata }: KubeObject): readonly Event[] {
     return (this.#eventsByName.get(nameOf({ ...metadata, kind })) ?? []).filter(
       ({ involvedObject: { uid } }) => !uid || uid === metadata.uid || uid === metadata.name,

@@ -31,8 +31,8 @@ import type { ObservedWrite } from './observations'
 import { inferWriter } from './writers'
 
 /**
- * The numbers of writes that are kept for Follow and Why. The oldest are dropped first. Pods have
- * their own limit, so that a large rollout doesn't push out its own cause.
+ * The numbers of writes that are kept for Explain. The oldest are dropped first. Pods have their own limit, so that the
+ * pod writes of a large rollout don't push out the write that began it.
  */
 const podWritesMax = 4000
 const otherWritesMax = 2000
@@ -61,7 +61,7 @@ export class ObservedNarration {
     return this.#context.captions
   }
 
-  /** The writes that an object's present version may no longer show. Each object's are in order. */
+  /** The watched writes, kept because an object's current version may no longer show them. In order for each object. */
   get writes(): readonly ObservedWrite[] {
     const writes = [...this.#otherWrites, ...this.#podWrites]
     return writes.map((write) => ({ ...write, step: this.#backdate(write.step) }))
@@ -140,7 +140,7 @@ export class ObservedNarration {
     if (isLasting) writes.push({ step, before, after, entry })
     if (kind)
       this.#publish({ kind, object, before, after, step, isListed, manager: entry?.manager })
-    // A pod that follows a change of its owner is no replacement.
+    // After an owner is changed or removed, its new pods no longer count as replacements of the pods that it lost.
     if (!after || isLasting) this.#losses.delete(object.metadata.uid ?? '')
     if (isListed) return
     const hasCaption = context.captionedStep === step.id
@@ -163,7 +163,7 @@ export class ObservedNarration {
     losses.push(id)
   }
 
-  /** Returns the loss that a new pod makes up for, as its cause. Empty if there is none. */
+  /** Returns and forgets the step that removed the pod which `object` replaces. Empty if it replaces none. */
   #takeLoss(object: KubeObject): readonly StepId[] {
     return this.#losses.get(controllerOf(object)?.uid ?? '')?.splice(0, 1) ?? []
   }
@@ -194,7 +194,7 @@ function isClientsCreationOrDeletion(
   )
 }
 
-/** False for a version that is known already, and for every Lease but a change of a leader. */
+/** Whether a version is new to the narrators. A Lease counts only if it is a leader Lease whose holder has changed. */
 function isNewVersion(before: KubeObject | undefined, after: KubeObject): boolean {
   const { name, namespace, resourceVersion } = after.metadata
   if (after.kind !== 'Lease') return !before || before.metadata.resourceVersion !== resourceVersion
@@ -205,7 +205,7 @@ function isNewVersion(before: KubeObject | undefined, after: KubeObject): boolea
   )
 }
 
-/** Whether Follow and Why need a write: a deletion, a spec, or a change of a Node's readiness. */
+/** Whether Explain needs a write: a creation without an owner, a deletion, a spec change, or a Node's readiness. */
 function isLastingWrite(before: KubeObject | undefined, after: KubeObject | undefined): boolean {
   if (!after) return true
   if (!before) return !controllerOf(after)

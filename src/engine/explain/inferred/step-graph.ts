@@ -16,7 +16,7 @@ import type { ObservationIndex } from './observations'
 
 /** A controller that acts later than this after a change is taken to have had another reason. */
 const reactionTimeMax: Micros = seconds(30)
-/** The same for a step that had to wait, as for a back-off or for another pod to become ready. */
+/** Like `reactionTimeMax`, but for a step that had to wait, as for a back-off or for another pod to become ready. */
 const waitingTimeMax: Micros = minutes(10)
 
 /** The longest pause between the pods that one change of a workload leads to, by the workload's kind. */
@@ -28,7 +28,7 @@ const creationWindows: ReadonlyMap<string | undefined, Micros> = new Map([
 
 /** The steps that give an object's controller work. */
 const triggers: readonly StepType[] = ['create', 'change', 'scaleUp', 'scaleDown']
-/** The steps of an object's own life, each of which follows from the one before. */
+/** The steps of a pod's lifecycle. Each is taken to be caused by the pod's previous such step, or by its creation. */
 const lifeSteps: readonly StepType[] = [
   'bind',
   'pull',
@@ -146,7 +146,7 @@ export class StepGraph {
   }
 
   #causeOfOutcome(step: InferredStep): InferredStep | undefined {
-    // A resize is no rollout, and has no outcome.
+    // A change of `replicas` starts no rollout, so it can't be the cause of a rollout's success or failure.
     const trigger = this.stepsOf(step.object).findLast(
       (one) => triggers.includes(one.type) && one.variant !== 'replicas' && canPrecede(one, step),
     )
@@ -174,8 +174,8 @@ export class StepGraph {
   }
 
   /**
-   * A change of a Deployment explains the controller's first reaction, and the rollout that this
-   * begins. Any other resize had a change of its own, of which no trace is left.
+   * Links the creation and scaling of ReplicaSets to the Deployment's change that caused them: the controller's first
+   * reaction, and each step of a rollout. Any other scaling gets no cause, because its change has left no trace.
    */
   #linkRollouts(deployment: KubeObject): ReadonlyMap<InferredStep, InferredStep> {
     const causes = new Map<InferredStep, InferredStep>()
@@ -218,7 +218,7 @@ export class StepGraph {
     })
   }
 
-  /** A new dependent replaces one that was lost since its owner's last change, or follows that change. */
+  /** Finds each dependent's cause: the loss of a pod that it replaces, a new Node, or else its owner's last change. */
   #linkCreations(owner: KubeObject): ReadonlyMap<InferredStep, InferredStep> {
     const causes = new Map<InferredStep, InferredStep>()
     const window = creationWindows.get(owner.kind) ?? Number.POSITIVE_INFINITY

@@ -1,4 +1,4 @@
-// Folds inferred steps into the rows of a story.
+// Merges the steps that were inferred for a real cluster into the rows of the Explain panel.
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
@@ -11,7 +11,7 @@ import { type InferredStep, referenceTo, timeOf } from './inferred-step'
 import type { ObservationIndex } from './observations'
 import { combineScalings } from './write-steps'
 
-/** A row, which has no step id yet, with the steps that it folds. */
+/** A row of Explain, with the steps that were merged into it. `InferredStories` assigns its step id later. */
 export interface InferredRow extends Omit<StoryRow, 'step'> {
   readonly steps: readonly InferredStep[]
 }
@@ -23,7 +23,7 @@ const evidenceMax = 8
 const builtInController =
   /^(deployment|replicaset|statefulset|daemonset|job|cronjob|endpointslice|node|taint-eviction|garbage-collector)-controller$|^(pod-garbage-collector|horizontal-pod-autoscaler)$/
 
-/** Steps with the same key differ only in their pod, or repeat each other. */
+/** Returns the key by which steps are merged into one row: they differ only in their pod, or repeat each other. */
 export function foldKeyOf(step: InferredStep, foldsWorkloads = false): string {
   const { type, actor, variant, object, time, write } = step
   const isPod = object.kind === 'Pod'
@@ -33,7 +33,7 @@ export function foldKeyOf(step: InferredStep, foldsWorkloads = false): string {
   return [type, actor, variant, object.kind, group, occasion].join(' ')
 }
 
-/** Returns a row for each fold key, in the order of `steps`. */
+/** Returns one row for each group of steps with the same `foldKeyOf`, in the order of `steps`. */
 export function foldRows(steps: readonly InferredStep[], index: ObservationIndex): InferredRow[] {
   const groups = new Map<string, InferredStep[]>()
   // A Node's failure affects the pods of many workloads alike.
@@ -93,7 +93,7 @@ function objectPlace({ object }: InferredStep): Place {
   return { type: 'object', object: referenceTo(object) }
 }
 
-/** Undefined unless the actor is a kubelet, or holds its leader Lease on a visible Node since the step. */
+/** Returns where the actor ran: a kubelet's Node, or the Node that has held its leader Lease since before the step. */
 function actorPlace(
   { actor, object, time }: InferredStep,
   index: ObservationIndex,

@@ -14,7 +14,7 @@ import { floorToSecond, type InferredStep, labelFor, timeOf, timeTolerance } fro
 import type { ObservationIndex, ObservedWrite } from './observations'
 import { controllerNameOf, isManualRun } from './writers'
 
-/** Kubernetes has used `to 3`, `to 3 from 2` and `from 2 to 3`. */
+/** Matches a ScalingReplicaSet Event. Kubernetes versions have used `to 3`, `to 3 from 2` and `from 2 to 3`. */
 const scalingMessage = /Scaled (up|down) replica set (\S+)(?: from (\d+))? to (\d+)(?: from (\d+))?/
 
 export const watchEvidence: StepEvidence = {
@@ -64,7 +64,7 @@ export function creationStep(object: KubeObject, index: ObservationIndex): Infer
   return { ...base, actor: (event && reporterOf(event)) || controller, evidence }
 }
 
-/** Returns the watched changes of an object's spec, and the last earlier one of each field manager. */
+/** Returns the spec changes that the page watched, and each field manager's last change from before the watch began. */
 export function changeSteps(object: KubeObject, index: ObservationIndex): InferredStep[] {
   const watched = index.writesOf(object).filter(changesSpec)
   if (object.kind === 'ReplicaSet' && controllerOf(object)?.kind === 'Deployment') {
@@ -127,10 +127,10 @@ function watchedChange(write: ObservedWrite): InferredStep[] {
   ]
 }
 
-/** The variant of a change is `replicas` for a resize, and the effect for a new taint. */
+/** The text of a change. `variant` is `replicas` for a scaling, and the taint's effect for a new taint. */
 type Wording = Pick<InferredStep, 'text' | 'variant'>
 
-/** Undefined for the changes that a Node's controllers make. */
+/** Describes a change of a spec. Undefined for a Node, unless it was cordoned, uncordoned, or tainted by a client. */
 function changeWording(before: KubeObject, after: KubeObject): Wording | undefined {
   const label = labelFor(after)
   if (after.kind === 'Node') return nodeChangeWording(before as Node, after as Node)
@@ -176,7 +176,7 @@ function reportedScalings(set: KubeObject, index: ObservationIndex): InferredSte
     const from = before ?? after
     const replicas = { from: from === undefined ? undefined : Number(from), to: Number(to) }
     const base = { ...scaling(set, direction === 'up', replicas), evidence: [eventEvidence(event)] }
-    // An Event that combines similar ones has the message of the last.
+    // An Event that combines similar Events has only the last one's message, so only its last timestamp applies.
     const times = timesOf(event).slice(event.message?.startsWith('(combined') ? -1 : 0)
     return times.filter((time) => time >= created).map((time) => ({ ...base, object: set, time }))
   })

@@ -63,7 +63,7 @@ function creatorOf(object: KubeObject): string {
   return owner && !isManualRun(object) ? controllerNameOf(owner.kind) : unknownActor
 }
 
-/** A deletion leaves no field manager, so only the state of the pod's owner can explain it. */
+/** A deletion leaves no field manager, so the deleter is inferred from the pod's conditions and its owner's state. */
 function deleterOf(pod: Pod, context: Context): Writer {
   const owner = controllerOf(pod)
   const isSurplus = owner !== undefined && !isStillWanted(pod, context)

@@ -1,5 +1,5 @@
-// The fields of an object that must have the value of another field. They are its references, and
-// those that the graph doesn't draw, such as from a mount to its volume.
+// Finds the fields whose value must match another field. These are an object's references to other objects, and links
+// that the object graph doesn't draw, such as from a volume mount to its volume.
 import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import type { Service } from '../../api/generated/core-v1'
 import type { LabelSelector } from '../../api/generated/meta-v1'
@@ -22,11 +22,11 @@ export interface LinkedField {
 
 export interface Agreement {
   readonly field: LinkedField
-  /** The fields whose value it may have. For a map of labels, the labels that it may have. */
+  /** The fields that `field` could refer to. If `field` is a map of labels, the labels that it could contain. */
   readonly choices: readonly LinkedField[]
-  /** The choices that it refers to now. */
+  /** The entries of `choices` that `field` refers to with its current value. */
   readonly matches: readonly LinkedField[]
-  /** True if the choices refer to this field, as mounts do to a volume. It needs none of them. */
+  /** True if the choices refer to `field`, as mounts do to a volume. `field` is then valid even if none matches. */
   readonly isTarget?: true
 }
 
@@ -121,7 +121,7 @@ function* nameAgreements(
 ): Agreements {
   const names = candidates.map((one) => fieldAt(one, 'metadata', 'name'))
   yield agreement(fieldAt(object, ...path), names)
-  // A key may be written before the name.
+  // The user may type the key before the object's name. Without a name, the keys of all candidates are choices.
   const targets = candidates.filter(({ metadata }) => !name || metadata.name === name)
   for (const { noun, value, path: at } of parts) {
     const part = noun === 'key' ? 'key' : 'value'
@@ -178,7 +178,7 @@ function* labelAgreements(
   }
 }
 
-/** A label is a matching field only if the whole selector matches its pods. */
+/** Links a selector to pod labels. A label is among the `matches` only if the whole selector matches its pods. */
 function* selectorAgreements(
   object: KubeObject,
   path: FieldPath,
@@ -222,7 +222,7 @@ function* targetPortAgreements(service: Service, workloads: readonly KubeObject[
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe']
 const PROBE_ACTIONS = ['httpGet', 'tcpSocket', 'grpc']
 
-/** Yields what must agree within a workload. Labels and volumes have choices at both ends. */
+/** Yields the links within a workload: selector and pod labels, mounts and volumes (both ways), probes and ports. */
 function* workloadAgreements(object: KubeObject): Agreements {
   const template = templateOf(object)
   if (!template) return

@@ -1,4 +1,4 @@
-// Compares what a pod really has with the API's values, and finds out when it will follow.
+// Compares a pod's variables and files with its ConfigMaps and Secrets, and predicts when outdated values are updated.
 import type { ConfigMap, Pod, Secret } from '../../api/generated/core-v1'
 import { containersOf } from '../../api/workloads/pod-containers'
 import type {
@@ -16,7 +16,7 @@ export type Lookup = (source: ConfigOrigin) => Stored
 
 export type Outlook =
   | 'current'
-  /** No key stands behind the value. */
+  /** The value doesn't come from a ConfigMap or a Secret. It is a literal, for example, or from the downward API. */
   | 'fixed'
   | 'unknown'
   | 'noPod'
@@ -24,7 +24,7 @@ export type Outlook =
   | 'overridden'
   | 'notStarted'
   | 'ended'
-  // The pod's value is out of date.
+  // The remaining cases are for an outdated value. Each names what will update the value, or what prevents that.
   | 'refresh'
   | 'restart'
   | 'restartFails'
@@ -39,7 +39,7 @@ export interface Holding {
   readonly outlook: Outlook
   /** Undefined if the container has no such variable or file, or if that is unknown. */
   readonly value?: Bytes
-  /** Whether a directory stands in the file's place. */
+  /** Whether the container has a directory instead of the file, as after mounting a `subPath` that doesn't exist. */
   readonly isDirectory?: boolean
   readonly isStale?: boolean
   /** Whether the value may come from a Secret. */
@@ -50,7 +50,7 @@ export interface Holding {
 const own = <T>(values: { readonly [key: string]: T }, key: string): T | undefined =>
   Object.hasOwn(values, key) ? values[key] : undefined
 
-/** Returns the fields that a way can read. A variable can't read `binaryData`. */
+/** Returns the data of a ConfigMap or Secret that a variable or a file can read. A variable can't read `binaryData`. */
 function readableIn(object: Stored | undefined, way: Use['way'] | undefined) {
   const { data = {}, binaryData = {} } = typeof object === 'object' ? (object as ConfigMap) : {}
   return { data, binaryData: way === 'variable' ? {} : binaryData }
@@ -113,7 +113,7 @@ function canRestart(pod: Pod, use: Use): boolean {
   return restartPolicy !== 'Never' || restartPolicyRules !== undefined
 }
 
-/** Returns when an outdated value will follow the API. */
+/** Returns what will update a container's outdated variable or file, such as a restart, or what prevents the update. */
 function forecast(use: Use, isDirectory: boolean, scope: Scope): Outlook {
   const { origin, way, together } = use
   const { lookup, inspection, pod } = scope
@@ -133,7 +133,7 @@ function forecast(use: Use, isDirectory: boolean, scope: Scope): Outlook {
   return isOnNode && inspection.kubelet.refreshAt !== undefined ? 'refresh' : 'unseen'
 }
 
-/** Whether a later variable or file of the same name, or a mount on top, takes the use's place. */
+/** Whether a variable or file is hidden by a later one of the same name, or by another mount on top of it. */
 function isOverridden(use: Use, later: readonly Use[], { pod, lookup }: Scope): boolean {
   const isSet = ({ origin, way }: Use) =>
     origin.type === 'field' || valueAt(origin, lookup, way) !== undefined
@@ -166,7 +166,7 @@ function holdingOf(use: Use, scope: Scope): Omit<Holding, 'use'> {
 const isFromSecret = (origin: ValueOrigin) =>
   origin.type === 'key' && origin.source.kind === 'Secret'
 
-/** A Secret's value can also be in a removed key, a `$(NAME)` reference, or a place that two share. */
+/** Whether a value may come from a Secret, even through a removed key, a `$(NAME)`, or an entry of the same name. */
 function maySpillSecret({ origin, together }: Use, sharing: readonly Use[]): boolean {
   const isIndirect = origin.type === 'field' ? origin.text.includes('$(') : origin.type !== 'key'
   if (isIndirect && together.some(isFromSecret)) return true

@@ -20,7 +20,7 @@ export interface ConfigOrigin {
 export interface KeyOrigin {
   readonly type: 'key'
   readonly source: ConfigOrigin
-  /** Undefined stands for all keys of a source that has none, or whose keys are unknown. */
+  /** Undefined if the pod uses all keys of the source, but the source is empty or its keys are unknown. */
   readonly key?: string
   /** Whether the spec names the key, so that it must exist unless it is optional. */
   readonly isNamed?: boolean
@@ -31,7 +31,7 @@ export type ValueOrigin =
   | KeyOrigin
   /** A literal `value`, the downward API or a token. */
   | { readonly type: 'field'; readonly field: string; readonly text: string }
-  /** A key that none of several sources has now. */
+  /** The container has a value whose key no longer exists, and which could have come from several sources. */
   | { readonly type: 'removed' }
 
 interface Entry {
@@ -41,7 +41,7 @@ interface Entry {
 }
 
 export interface Use extends Entry {
-  /** The mark of the manifest's line. */
+  /** With `item`, it identifies the manifest's entry that asks for the value, so that the page can highlight it. */
   readonly part: 'env' | 'envFrom' | 'volume'
   readonly item: string
   /** Undefined for a volume that no container mounts. */
@@ -50,7 +50,7 @@ export interface Use extends Entry {
   /** The variable's name, or the file's path in the container. */
   readonly place: string
   readonly mountPath?: string
-  /** What the kubelet reads together, with one key for a whole source. If one is missing, it reads none. */
+  /** All origins that the kubelet reads along with this one. If a required one is missing, it delivers none of them. */
   readonly together: readonly ValueOrigin[]
 }
 
@@ -78,13 +78,13 @@ function variableOrigin({ value = '', valueFrom }: EnvVar): ValueOrigin {
   return { type: 'field', field: 'resourceFieldRef', text: resourceFieldRef?.resource ?? '' }
 }
 
-/** A source whose keys are all used, each under its name after a prefix. */
+/** A ConfigMap or Secret whose keys are all used, as with `envFrom`. Each name is `prefix` plus the key. */
 interface Whole {
   readonly origin: KeyOrigin
   readonly prefix: string
 }
 
-/** Returns the entries of a whole source, with the removed keys that can only have come from it. */
+/** Returns an entry for each key of the source, and for each name in `removed`, which only the container still has. */
 function wholeEntries(whole: Whole, keys: readonly string[], removed: readonly string[]): Entry[] {
   const { origin, prefix } = whole
   const all = [...keys, ...removed.map((name) => name.slice(prefix.length))]
@@ -93,8 +93,8 @@ function wholeEntries(whole: Whole, keys: readonly string[], removed: readonly s
 }
 
 /**
- * Returns the entries of each whole source. `extra` names what the container has beyond the entries
- * that the spec names.
+ * Returns the entries of each source that is used with all of its keys. `extra` lists the variables or files that the
+ * container has although the spec doesn't name them. They reveal keys that were removed from a source.
  */
 function expand(
   wholes: readonly Whole[],
@@ -223,7 +223,7 @@ function mountUses(
   })
 }
 
-/** Returns a spec's uses. Of two with the same place in one container, the later one counts. */
+/** Returns each variable and config file that a pod spec asks for. Of two with one name or path, the later one wins. */
 export function usesOf(spec: PodSpec, known: Known): readonly Use[] {
   const containers = containersOf(spec)
   const files = (spec.volumes ?? []).filter(isConfigVolume).flatMap((volume) => {

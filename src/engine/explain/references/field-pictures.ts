@@ -1,5 +1,5 @@
-// The table from a manifest's fields to the pictures that show what they do. The editor's signs, a
-// lesson's `line` and the causes of the diagnosis all read it.
+// Maps a manifest's fields to the pictures that show what they do, such as `spec.replicas` to the controller's
+// close-up. The manifest editor, a lesson's `line` and the causes of the diagnosis all use this table.
 
 import type { PodSpec, Volume } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
@@ -14,20 +14,20 @@ interface Parts extends CloseUpParts {
   readonly permissions: 'rules' | 'roleRef' | 'subjects'
 }
 
-/** A close-up, the wires of a rule in App, or a subject's permissions in Details. */
+/** A part to highlight in a close-up, in the App view's lines for a routing or policy rule, or in RBAC permissions. */
 export type FieldPicture<Kind extends keyof Parts = keyof Parts> = {
   [kind in Kind]: { readonly kind: kind; readonly mark: PicturePart<Parts[kind]> }
 }[Kind]
 
 /**
- * A path and all below it. `a|b` matches either key, and `*` any key or index, which becomes the
- * mark's item. In each table, the first row that matches counts.
+ * Maps a field, and all fields below it, to a part of a picture. In `path`, `a|b` matches either key, and `*` matches
+ * any key or index, which becomes `PicturePart.item`. In each table, the first row that matches is used.
  */
 type Row<Kind extends keyof Parts = keyof Parts> = {
   [kind in Kind]: readonly [path: string, kind: kind, part: Parts[kind]]
 }[Kind]
 
-/** Returns the rows of fields whose parts have the same names. `@` in `path` stands for the name. */
+/** Returns a row for each of `parts`, for fields that are named like their part. The name replaces `@` in `path`. */
 function fields<Kind extends keyof Parts>(
   path: string,
   kind: Kind,
@@ -36,7 +36,7 @@ function fields<Kind extends keyof Parts>(
   return parts.map((part): Row<Kind> => [path.replace('@', part), kind, part])
 }
 
-/** `volumePicture` gives some types of volume another close-up. */
+/** The rows for a container's fields. For mounts of claims, ConfigMaps and Secrets, see `volumePicture`. */
 const containerRows: readonly Row[] = [
   ['image|imagePullPolicy', 'pod', 'image'],
   ['command|args', 'pod', 'command'],
@@ -149,7 +149,7 @@ const listOf = <T>(list: readonly T[] | undefined): readonly (T | undefined)[] =
 const childOf = (parent: unknown, key: string | number): unknown =>
   Array.isArray(parent) ? parent[Number(key)] : fieldOf(parent, `${key}`)
 
-/** Returns an item's name if it has one, so that a mark survives a change of the list's order. */
+/** Identifies a list item by its name or port if possible, so that reordering the list highlights the same item. */
 function itemOf(list: string, key: string | number, value: unknown): string {
   if (typeof key === 'string') return key
   if (list === 'ports') {
@@ -225,7 +225,7 @@ function podPicture(
   return volumePicture(workload, spec, { ...picture.mark, ...mount })
 }
 
-/** The labels' close-up has one namespace, so a peer with a `namespaceSelector` keeps its wires. */
+/** Undefined for a policy's peer with a `namespaceSelector`, because the close-up of labels shows one namespace. */
 function peerPicture(policy: KubeObject, path: FieldPath): FieldPicture | undefined {
   const picture = match(peerRows, policy, path)
   const peer =

@@ -15,7 +15,7 @@ export interface OddOneOut {
   readonly value: string
   /** The value of all fields in `others`. */
   readonly expected: string
-  /** At least two. */
+  /** The fields that agree with each other, but not with `field`. There are at least two. */
   readonly others: readonly LinkedField[]
 }
 
@@ -54,7 +54,7 @@ function labelKeyAgreements({ field, choices, isTarget }: Agreement): readonly A
   const selector = wordOf(field)
   if (isTarget || !isPlainObject(selector)) return []
   return Object.entries(selector).map(([key, value]) => {
-    // Another key can be meant only if each of the two maps lacks the other's key.
+    // A label's key can be the intended key only if the selector lacks it, and the labels lack the selector's key.
     const mayBeMeant = ({ object, path }: LinkedField) =>
       path.at(-1) === key ||
       (!Object.hasOwn(selector, path.at(-1)!) && valueAt(object, path.with(-1, key)) === undefined)
@@ -78,7 +78,7 @@ const oddOneOut = (field: LinkedField, others: readonly LinkedField[]): OddOneOu
 function mayBeIntended(field: LinkedField, target: LinkedField): boolean {
   // An expression such as `NotIn` may name labels that no pod has.
   if (field.path.includes('matchExpressions')) return true
-  // A mount that isn't a misspelling of a volume in use more likely needs a volume of its own.
+  // Unless a mount's name looks like a typo of the volume's name, the user more likely forgot to add another volume.
   const isMount = /^volume(Mounts|Devices)$/.test(`${field.path.at(-3)}`)
   return isMount && closestWord(String(wordOf(field)), [String(wordOf(target))]) === undefined
 }

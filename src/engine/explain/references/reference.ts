@@ -29,7 +29,7 @@ export interface NameReference extends BaseReference {
   /** Undefined or empty if the field isn't set. Such a reference is ignored. */
   readonly name: string | undefined
   readonly isOptional?: boolean | undefined
-  /** Whether the reference is drawn only to one of the user's objects, and is never broken. */
+  /** If true, the graph draws the reference only if it shows the target anyway, and a missing target is no mistake. */
   readonly isWeak?: boolean
 }
 
@@ -40,7 +40,7 @@ export interface SelectorReference extends BaseReference {
 
 export type Reference = NameReference | SelectorReference
 
-/** Returns a list with the part, which is empty if its field isn't set. */
+/** Returns a list with one `ReferencedPart`, or an empty list if `value` isn't set. */
 export function partAt(
   noun: ReferencedPart['noun'],
   value: ReferencedPart['value'] | undefined,

@@ -1,4 +1,4 @@
-// The names and places of the actors in the cause record.
+// The display names of the actors in the cause record, and where the stage draws each actor.
 
 import type { Place } from '../../lab/explanations/story'
 import { capitalize } from '../../lab/explanations/words'
@@ -81,7 +81,7 @@ export function isComponent(process: string): boolean {
   return components.has(process) || runtimes.has(process)
 }
 
-/** Returns the place of a process: its component, or else its machine. */
+/** Returns where the stage shows a process: as a component if the stage draws it, or else as its machine. */
 export function processPlace(machine: string, process: string): Place {
   if (runtimes.has(process)) return { type: 'component', machine, component: 'runtime' }
   const isDrawn = components.has(process) || process === 'runtime'
@@ -102,10 +102,7 @@ export function actorPlace(step: CauseStep, topology: Topology): Place {
   return processPlace(step.machine, process)
 }
 
-/**
- * Whether an actor uses the API server on its own machine instead of the load balancer, as kubeadm
- * configures the control plane.
- */
+/** Whether an actor bypasses the load balancer for its machine's API server, as kubeadm's control plane does. */
 export function usesLocalApiServer(step: CauseStep, topology: Topology): boolean {
   const isControlPlane = /^(kubeadm|kube-(apiserver|scheduler)|.*-controller-manager)$/
   const isCloudController = /^(cloud-.*|route|service)-controller$/

@@ -40,7 +40,7 @@ function mutationBy(entry: AdmissionEntry): MutationItem | undefined {
 export const mutationText = ({ actor, paths }: MutationItem): string =>
   `${capitalize(actor)} set ${formatFields(paths)}.`
 
-/** Returns sentences for the entries, in their order. Neighbors without an effect share one. */
+/** Returns a sentence for each admission entry, in order. Consecutive entries without an effect share a sentence. */
 export function admissionItems(entries: readonly AdmissionEntry[]): readonly string[] {
   const items: string[] = []
   let quiet: string[] = []

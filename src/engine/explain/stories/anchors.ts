@@ -30,7 +30,7 @@ function findLast(record: CauseRecord, test: (step: CauseStep) => boolean): Caus
   return undefined
 }
 
-/** Returns the first input at or after `since`. A request that an earlier line causes is no input. */
+/** Returns the user's first input at or after `since`. A request that a typed command sends doesn't count as one. */
 function findInput(record: CauseRecord, since: Micros): CauseStep | undefined {
   let first: CauseStep | undefined
   const earlier = findLast(record, (step) => {
@@ -40,7 +40,7 @@ function findInput(record: CauseRecord, since: Micros): CauseStep | undefined {
     if (isInput) first = step
     return false
   })
-  // Without an earlier step, the input may be among the forgotten ones.
+  // If the record has dropped steps, and has none from before `since`, it may have dropped the real first input too.
   return earlier || record.firstId === 1 ? first : undefined
 }
 

@@ -15,7 +15,7 @@ export function describeAutoscaler(
   const { desiredReplicas } = after.status
   if (!desiredReplicas || desiredReplicas === before.status.desiredReplicas) return undefined
   const wants = `reported that ${after.spec.scaleTargetRef.name} needs ${formatCount(desiredReplicas, 'pod')}`
-  // The write to the target's scale has the row.
+  // This status write needs no row in Explain, because the autoscaler's write to the `scale` subresource has one.
   return { topic: wants, text: wants, weight: 'routine' }
 }
 

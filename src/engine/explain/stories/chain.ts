@@ -9,7 +9,7 @@ export interface CauseChain {
   readonly origin: Story['origin']
 }
 
-/** Returns what the first step of a chain goes back to. */
+/** Classifies how a chain begins: with the boot, a schedule, the user's input, or a forgotten or unknown cause. */
 function originOf(first: CauseStep): Story['origin'] {
   if (first.verb === 'boot') return 'start'
   if (first.verb === 'schedule') return 'schedule'
@@ -17,7 +17,7 @@ function originOf(first: CauseStep): Story['origin'] {
   return first.because.length > 0 ? 'forgotten' : 'unknown'
 }
 
-/** Returns the decisive causes of `last`, followed by `last` itself. */
+/** Returns the chain that leads to `last`, oldest step first. It follows only the main cause of each step. */
 export function chainTo(record: CauseRecord, last: CauseStep): CauseChain {
   const steps = [last]
   const causeOf = (step: CauseStep) => record.step(step.because[0] ?? 0)

@@ -31,7 +31,7 @@ export function componentActions(
     const step = record.step(id) as CauseStep
     if (isHidden(step, query)) continue
     const isOwn = isOwnStep(step, query, topology)
-    // A member received the entries from before its start late, so their times would be wrong.
+    // An etcd member caught up late on the entries from before its start, so their commit times don't apply to it.
     if (isOwn && step.verb === 'processStart') appliedIndex = undefined
     const sentence = isOwn ? ownSentence(step, topology) : servedSentence(step, query, appliedIndex)
     if (sentence !== undefined) actions.push({ step: id, time: step.time, sentence })

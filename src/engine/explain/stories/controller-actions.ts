@@ -7,7 +7,7 @@ import { reconciledObject } from './reconciled-object'
 import { describeStep } from './step-clauses'
 
 const objectsMax = 2000
-/** Like steps are one action if no more than this lies between them. */
+/** Similar steps of a controller, such as pod creations, count as one action if they are at most this far apart. */
 const batchWindow = seconds(1)
 
 interface Batch {
@@ -21,7 +21,7 @@ const keyOf = ({ kind, namespace, name }: StepObject) => `${kind}/${namespace}/$
 /** An index of the controllers' latest actions by object. It reads each step once, on demand. */
 export class ControllerActions {
   readonly #record: CauseRecord
-  /** Each actor's latest batch by object, newest first. The least recent object is first. */
+  /** For each object, the latest batch of each controller, newest first. The least recent object comes first. */
   readonly #batches = new Map<string, readonly Batch[]>()
   #lastId = 0
   /** The latest change of the controller manager's leader, as of the last call to `of`. */
@@ -42,14 +42,14 @@ export class ControllerActions {
   }
 
   #add(step: CauseStep): void {
-    // An object doesn't inherit the actions for an earlier one of its name.
+    // A new object must not show the actions for a deleted object that had the same name.
     if (step.verb === 'create' && step.object) this.#batches.delete(keyOf(step.object))
     const isElection = step.actor === 'kube-controller-manager' && step.object?.kind === 'Lease'
     if (isElection && writeOf(step)) this.takeover = step
     const object = this.#objectOf(step)
     if (!object) return
     const { topic, kind, subjects, text, effect, plural, weight } = describeStep(step)
-    // A Deployment's conditions close no gap, and would replace the resize that did.
+    // Skip a Deployment's status updates. They would replace the more useful action: the scaling of its ReplicaSet.
     const isReport = kind === 'Deployment' && writeOf(step)?.subresource === 'status'
     if (weight === 'routine' || isReport) return
     const { actor, machine, time, decision } = step
@@ -68,7 +68,7 @@ export class ControllerActions {
     if (this.#batches.size > objectsMax) this.#batches.delete(this.#batches.keys().next().value!)
   }
 
-  /** A refused creation stored no owner, so its cause names one: a new size, or a lost pod. */
+  /** A refused creation has no owner reference, so the owner is found through its cause: a scaling or a lost pod. */
   #objectOf(step: CauseStep): StepObject | undefined {
     const object = reconciledObject(step)
     if (!object || refusalOf(step)?.info.verb !== 'create') return object

@@ -13,29 +13,29 @@ import { describeStep } from './step-clauses'
 import type { Topology } from './topology'
 import { UserWriteRow, userTopicOf } from './user-write-rows'
 
-/** The most rows that a story has. Later steps can still fold into them. */
+/** The most rows that a story has. Later steps can still be merged into the existing rows. */
 export const rowsMax = 200
-/** A step folds into an earlier row only this soon after that row's latest step. */
+/** A step is merged into a row other than the last only if it happens within this time after that row's latest step. */
 const foldWindow = seconds(15)
-/** A loop, such as a crash loop, gets rows for this many rounds. Its last rows count the others. */
+/** A loop, such as a crash loop, gets new rows for this many rounds. Later rounds are only counted. */
 const roundsMax = 3
-/** A fault shows only as silence at first, until a Lease or a health check expires. */
+/** How long a story waits for the effects of a fault, which causes no step until a Lease or a health check expires. */
 const faultDetectionMax = minutes(1)
 
 /** How a step that belongs to the story is shown. */
 interface Member {
-  /** The index of the step's row, or of the last row among its causes. -1 if there is none. */
+  /** The index of the step's row or, if it has none, of the latest row of its causes. -1 if they have none either. */
   readonly row: number
   readonly isShown: boolean
-  /** Whether the step belongs to a round of a loop that got no rows. */
+  /** Whether the step is part of a late round of a loop, such as a crash loop, which is counted in existing rows. */
   readonly isRepeat: boolean
 }
 
 /**
- * The rows of everything that one step has caused. The story reads each later step of the record once.
+ * The rows that Explain shows for everything that one step has caused. It reads each later step of the record once.
  *
- * A step folds into the latest row with its actor and topic, unless one of its causes has a later row.
- * So no effect precedes its cause, and each round of a rollout gets rows of its own.
+ * A step is merged into the latest row with the same actor and topic, unless one of the step's causes has a later row.
+ * So no effect is listed before its cause, and each round of a rollout gets new rows.
  */
 export class FollowedStory {
   readonly root: CauseStep
@@ -48,7 +48,7 @@ export class FollowedStory {
   readonly #members = new Map<StepId, Member>()
   /** For each object with a timer, the time until which the timer can change it. */
   readonly #timers = new Map<string, Micros>()
-  /** The masters' syncs of kube-proxy that wait for a worker's to begin a row, by topic and master. */
+  /** kube-proxy's syncs on masters, by topic and master. They are kept until a worker's sync creates a row for them. */
   readonly #masterSyncs = new Map<string, readonly [CauseStep, Clause]>()
   #lastRead: StepId
   #isFull = false
@@ -108,7 +108,7 @@ export class FollowedStory {
     this.#lastRead = lastId
   }
 
-  /** Sums up a step's causes within the story. Undefined if the step doesn't belong to it. */
+  /** Merges the `Member` entries of a step's causes. Undefined if the step doesn't belong to this story. */
   #causesOf(step: CauseStep): Member | undefined {
     // One click can be several inputs, such as the power cuts of a zone.
     const { action, because } = this.root
@@ -178,8 +178,8 @@ export class FollowedStory {
   }
 
   /**
-   * Creates the row that begins with a step. Undefined for kube-proxy on a master, which the stage
-   * doesn't draw: its sync joins the row that the first worker's sync begins.
+   * Creates the row that begins with a step. Undefined for a sync of kube-proxy on a master, because the stage doesn't
+   * draw kube-proxy there. That sync is added later to the row of the first worker's sync.
    */
   #createRow(step: CauseStep, clause: Clause): FoldedRow | undefined {
     const row = new StepRow(step, clause, this.#topology)
@@ -211,7 +211,7 @@ export class FollowedStory {
     // kube-proxy also syncs after changes that have no row, such as a new endpoint that isn't ready.
     if (step.verb === 'syncRules') return causes.isShown ? clause : undefined
     if (clause.weight !== 'routine') return clause
-    // A Service without ready pods is worth a row only if the story is about nothing else.
+    // A new EndpointSlice without ready endpoints gets a row only if the story so far has only the user's writes.
     const isNewSlice = step.object?.kind === 'EndpointSlice' && step.verb === 'create'
     if (!isNewSlice || this.#rows.some((row) => row instanceof StepRow)) return undefined
     const text = `created ${labelOf(step.object)}, which has no ready endpoints yet`
@@ -222,9 +222,9 @@ export class FollowedStory {
     const indexes = this.#indexesOf(`user ${userTopicOf(step)}`)
     const index = indexes.at(-1) ?? -1
     const rows = this.#rows.slice(Math.max(0, index - 1), index + 1)
-    // The rules for a new Service follow from its EndpointSlice, if that gets a row.
+    // A new Service counts as not shown, so that kube-proxy's sync gets a row only if the EndpointSlice has one.
     const isShown = step.verb !== 'create' || step.object?.kind !== 'Service'
-    // A drain's retried evictions get rows of their own.
+    // Only writes in quick succession share rows, so each eviction that `kubectl drain` retries later gets new ones.
     if (rows[0] && followsClosely(rows[0].lastTime, step.time)) {
       for (const row of rows) row.add(step, describeStep(step))
       return { row: index, isShown, isRepeat: false }
@@ -256,7 +256,7 @@ function objectKey({ object }: CauseStep): string {
   return `${object?.kind}/${object?.namespace}/${object?.name}`
 }
 
-/** Delays each row's moment to that of the previous row, which may still be waiting for delivery. */
+/** Ensures that no row is shown before the previous one, whose write may still be on its way to the API servers. */
 export function withOrderedMoments(rows: readonly StoryRow[]): readonly StoryRow[] {
   let moment = 0
   return rows.map((row) => {

@@ -15,7 +15,7 @@ export function writtenRevision(step: CauseStep): HelmRevision | undefined {
   return after && storedRevision(after)
 }
 
-/** Whether the step gave a revision a new status. Helm also saves it for each hook. */
+/** Whether the step changed a Helm revision's status. For each hook, Helm saves it with the same status. */
 export function changesStatus(step: CauseStep, { status }: HelmRevision): boolean {
   return writeOf(step)?.before?.metadata.labels?.status !== status
 }

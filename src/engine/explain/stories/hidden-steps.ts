@@ -4,8 +4,8 @@ import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 
 /**
- * Whether Follow skips a step because it happens in a system namespace. A story that starts in such a
- * namespace shows it, and the story of a killed component shows the back-off of that component's pod.
+ * Whether Explain hides a step because it happens in a system namespace. Exceptions: the story's first step (`root`) is
+ * in that namespace too, or the user killed a component and the step is the back-off of that component's pod.
  */
 export function isHiddenFrom(root: CauseStep, step: CauseStep): boolean {
   const { object } = step

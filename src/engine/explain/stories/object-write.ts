@@ -1,4 +1,4 @@
-// Selects and describes the writes at which a `step` to `objectWrite` stops.
+// Selects and describes the API writes at which the clock stops when the user steps to the next `objectWrite`.
 import { writeOf } from '../../client/causes'
 import { formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -8,7 +8,7 @@ import { predicateOf } from './clause'
 import { labelOf } from './names'
 import { describeStep } from './step-clauses'
 
-/** Whether a step writes an object other than a Lease, outside the system namespaces. No step writes an Event. */
+/** Whether a step writes an object other than a Lease, outside the system namespaces. Events are never recorded. */
 export function isObjectWrite(step: CauseStep): boolean {
   const { object } = step
   return (
@@ -16,7 +16,7 @@ export function isObjectWrite(step: CauseStep): boolean {
   )
 }
 
-/** The number of writes that a summary describes. It counts the others. */
+/** The most writes that `describeWrites` puts into words. It only counts the others. */
 const describedMax = 2
 
 /**

@@ -11,7 +11,7 @@ import { formatList } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { admissionItems } from './admission-items'
 
-/** The stages of a write. The others are listed only if they refuse it. */
+/** The stages that are listed for every write. Any other stage is listed only if it refuses the request. */
 const writeStages = [
   'Authentication',
   'Authorization',

@@ -1,4 +1,4 @@
-// The rows of a story while it is being built. Each collects steps, and words them as one sentence.
+// The rows of the Explain panel while they are being built. Each row collects similar steps into one sentence.
 
 import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands/commands'
@@ -18,7 +18,7 @@ import type { Topology } from './topology'
 /** How many link latencies a committed write takes to reach the caches of all API servers. */
 const deliveryLatencies = 3
 
-/** A row that further steps can fold into. */
+/** A row of Explain into which further similar steps can be merged, such as the creations of three pods. */
 export interface FoldedRow {
   /** The time of the latest step. */
   readonly lastTime: Micros
@@ -31,24 +31,24 @@ export interface FoldedRow {
 
 export function momentOf(step: CauseStep, { latencyMicros }: Topology): Micros {
   if (!writeOf(step)) return step.time
-  // Controllers write in bursts, so a follower is often still syncing the next entry when it learns
-  // of the commit. After the user's write, that wait would already show the first controller's.
+  // Controllers write in bursts, so an etcd follower is often still syncing the next entry to disk when it learns of
+  // the commit. The user's write gets no such delay, because the stage would then show a controller's reaction too.
   const sync = step.actor === 'user' ? 0 : syncLatencyMicros
   return step.time + deliveryLatencies * latencyMicros + sync
 }
 
-/** The row of any step but a write of the user. */
+/** A row for any step except an API write by the user, which has a `UserWriteRow`. */
 export class StepRow implements FoldedRow {
   readonly moment: Micros
   lastTime: Micros
   readonly #first: CauseStep
   readonly #topology: Topology
-  /** The step that the sentence names, and its clause. */
+  /** The step whose text the row shows, and its clause. The row's other steps are only counted. */
   #lead: readonly [CauseStep, Clause]
   readonly #subjects = new Set<string>()
-  /** The number of subjects whose step has the same decision as the first. */
+  /** The number of objects in this row for which the actor observed the same as in the row's first step. */
   #alike = 0
-  /** The number of steps that concerned the named pod again. */
+  /** How many further steps concerned the object that the sentence names, as in "This happened 2 more times". */
   #repeats = 0
   #count = 0
 
@@ -74,7 +74,7 @@ export class StepRow implements FoldedRow {
     for (const subject of clause.subjects) this.#subjects.add(subject)
     const isAlike = clause.omitsDecision || step.decision?.saw === lead.decision?.saw
     if (isAlike) this.#alike += this.#subjects.size - known
-    // A later sync on the named machine has the present number of endpoints.
+    // If kube-proxy syncs again on the same machine, the row shows that sync, which has the current endpoint count.
     if (step.verb === 'syncRules' && step.machine === lead.machine) this.#lead = [step, clause]
     this.#count++
     this.lastTime = step.time
@@ -103,7 +103,7 @@ export class StepRow implements FoldedRow {
     const [step, clause] = this.#lead
     const { kind, subjects, text, plural, partial, addition, omitsDecision } = clause
     const total = step.decision?.count
-    // Two syncs can observe the same, as when a second pod is lost after the first was replaced.
+    // Cap the count, because two reconciles can observe the same, as when a pod is lost after another was replaced.
     const named = plural ? Math.min(this.#alike, total ?? this.#alike) : subjects.length
     let action = plural && named > subjects.length ? plural(countOf(named, kind)) : text
     if (partial && total !== undefined && named < total) action = partial(named, total)
@@ -134,7 +134,7 @@ function withDecision({ actor, verb, decision }: CauseStep, action: string): str
   return `${shortenPodNames(decision.saw)}, so it ${action}`
 }
 
-/** Returns the end of a step's arrow. A write goes to an API server, whichever object it changes. */
+/** Returns where the stage's arrow for a step ends. A write points to the API server, and not to the written object. */
 function targetOf(step: CauseStep, topology: Topology): Place {
   const { actor, verb, machine, object } = step
   const write = writeOf(step)

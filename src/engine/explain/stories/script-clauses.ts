@@ -1,4 +1,4 @@
-// Describes the steps of a user's own controller. Its bookkeeping gets rows too, because the user wrote it.
+// Describes the steps of a controller script that the user wrote. Even its routine writes get rows in Explain.
 import type { Lease } from '../../api/generated/coordination-v1'
 import { type Write, writeOf } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
@@ -7,7 +7,7 @@ import { labelOf, shortenMessage, shortenPodNames } from './names'
 
 const messageStartLength = 200
 
-/** Adapts `clause`, which is worded for a built-in component. */
+/** Rewords `clause`, which was written for a built-in component, for a step of the user's controller script. */
 export function describeScriptStep(step: CauseStep, clause: Clause): Clause {
   const { verb, object, pod, decision } = step
   if (!object || !pod) return clause
@@ -35,7 +35,7 @@ export function describeScriptStep(step: CauseStep, clause: Clause): Clause {
   return { ...reworded, topic: `${object.kind} ${action}`, text: plural(label), plural }
 }
 
-/** Returns the words before the object's name. Undefined if the clause already describes the write. */
+/** Returns the words before the object's name, such as `updated the status of`. Undefined to keep the clause's text. */
 function updateAction(
   { before, after, subresource }: Write,
   { weight }: Clause,

@@ -18,7 +18,7 @@ import { countOf, labelOf, shortenMessage } from './names'
 /** The longest beginning of a condition's message that a sentence quotes. */
 const messageStartLength = 160
 
-/** The kinds whose conditions change with every pod, and so are bookkeeping. */
+/** The kinds whose conditions change whenever a pod does, so that a changed condition gets no sentence by default. */
 const countingKinds: ReadonlySet<string> = new Set([
   'Deployment',
   'HorizontalPodAutoscaler',
@@ -71,7 +71,7 @@ export function describePod(step: CauseStep, before: Pod, after: Pod): WriteClau
     return { topic: 'nominate', text: `nominated ${nominatedNodeName} for ${label}`, weight }
   }
   const [oldScheduled, scheduled] = [before, after].map((pod) => findCondition(pod, 'PodScheduled'))
-  // A pod with claims waits for one object after another.
+  // A pod with ResourceClaims can wait for several objects in turn, so each new message of the scheduler is reported.
   const hasNewReason = after.spec.resourceClaims && scheduled?.message !== oldScheduled?.message
   if (scheduled?.status === 'False' && (oldScheduled?.status !== 'False' || hasNewReason)) {
     const state = scheduled.reason === 'SchedulerError' ? 'not scheduled' : 'Unschedulable'
@@ -165,7 +165,7 @@ export function describeSlice(
   return { topic: clause(''), kind, subjects, isAdded, text, plural: clause, omitsDecision: true }
 }
 
-/** Describes any other update. Most are bookkeeping. */
+/** Describes an update for which there is no more specific wording. Most such updates are only bookkeeping. */
 export function describeStatus(
   object: StepObject,
   before: Reporting,
@@ -223,7 +223,7 @@ function describeConditions(
     status === 'True' && (type === 'Complete' || type === 'Failed')
       ? `marked ${label} as ${type}${why}`
       : `set the condition ${type} of ${label} to ${status}${why}`
-  // A Job announces its result with these, and then waits for its pods to terminate.
+  // A Job gets SuccessCriteriaMet while its pods may still be terminating. The later Complete condition gets the row.
   const weight = type === 'SuccessCriteriaMet' ? 'routine' : undefined
   return { topic: `${type} ${status}`, text, weight }
 }

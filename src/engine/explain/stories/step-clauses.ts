@@ -1,4 +1,4 @@
-// Describes any step of the cause record as a clause.
+// Describes any step of the cause record as the part of a sentence after the actor, such as "created pod web-1".
 
 import { type ContainerDetail, refusalOf, writeOf } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
@@ -63,7 +63,7 @@ function describeAction(step: CauseStep, topology: Topology | undefined): Clause
     }
   }
   if (object.kind === 'Pod' && detail?.container !== undefined) {
-    // The report that the pod is ready mentions its readiness probe.
+    // A passed readiness probe needs no row, because the later row that reports the pod as ready mentions the probe.
     const isRoutine = detail.reason === 'ReadinessProbePassed'
     const container = `container ${detail.container} of ${labelOf(object)}`
     const error =

@@ -42,7 +42,7 @@ function routine(label: string): WriteClause {
   return { topic: 'update', text: `updated ${label}`, weight: 'routine' }
 }
 
-/** Returns a clause that has its own facts, so that it needs no decision before it. */
+/** Returns a clause that is complete by itself, so its sentence doesn't begin with what the controller observed. */
 function standalone(topic: string, text: string): WriteClause {
   return { topic, text, omitsDecision: true }
 }

@@ -25,15 +25,15 @@ import type { Topology } from './topology'
 import { whyRows } from './why-rows'
 import { writeMessages } from './write-messages'
 
-/** The number of followed stories that are kept up to date. Any other is rebuilt from the record. */
+/** The number of stories that are cached and updated incrementally. Any other is rebuilt from the cause record. */
 const followedMax = 4
 
-/** Answers Follow, Why and Explain from a cluster's cause record, which it only reads. */
+/** Lists what led to a step and what the step caused, for the Explain panel. It only reads the cause record. */
 export class Stories {
   readonly controllerActions: ControllerActions
   readonly #record: CauseRecord
   readonly #topology: Topology
-  /** The followed stories by anchor, the most recently used last. They outlive their first step. */
+  /** The cached stories by anchor, most recently used last. They survive when the record drops their first step. */
   readonly #followed = new Map<string, FollowedStory>()
 
   constructor(record: CauseRecord, topology: Topology) {
@@ -42,11 +42,11 @@ export class Stories {
     this.#topology = topology
   }
 
-  /** Returns what an anchor has caused so far. Undefined if the record doesn't have the anchor. */
+  /** Returns what the step that `anchor` identifies has caused so far. Undefined if the record has no such step. */
   follow(anchor: StoryAnchor): FollowedStory | undefined {
     const key = JSON.stringify(anchor)
     let story = this.#followed.get(key)
-    // An object's latest write can change, whereas a step and an input stay the same.
+    // An anchor of type `step` or `input` always identifies the same step. An object's latest write can change.
     const isFixed = story && (anchor.type === 'step' || anchor.type === 'input')
     const step = isFixed ? undefined : findAnchor(this.#record, { question: 'follow', anchor })
     // Helm changes a release with several writes, which make one story.
@@ -90,7 +90,7 @@ export class Stories {
     return { title, rows, anchorIndex: causes.length, origin, isFull }
   }
 
-  /** Returns a story's steps. A typed line is omitted if a write of the user stands for it. */
+  /** Returns a story's steps. It omits a command typed in the terminal if the next step is the user's too. */
   steps(request: StoryRequest): readonly StepSummary[] | undefined {
     const last = request.question === 'why' ? findAnchor(this.#record, request) : undefined
     const steps =
@@ -141,7 +141,7 @@ function titleOf(step: CauseStep): string {
   return `${actorTitle(step.actor)} ${predicateOf(describeStep(step))}`
 }
 
-/** A step without an object concerns its machine, or else the whole cluster. */
+/** Summarizes a step for the lab API. A step without an object gets its machine's Node, or else the cluster. */
 function summarize({ time, actor, machine, verb, object }: CauseStep): StepSummary {
   const kind = machine === '' ? 'Cluster' : 'Node'
   const named = object?.kind === 'Machine' ? { ...object, kind: 'Node' } : object

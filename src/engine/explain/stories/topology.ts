@@ -2,7 +2,7 @@ import type { Micros } from '../../sim/time'
 
 /** The facts about a cluster's machines that stories need, and that no step records. */
 export interface Topology {
-  /** The machine that stands for the user's computer. */
+  /** The name of the simulated machine that represents the user's computer. */
   readonly userMachine: string
   /** The machine of the load balancer in front of the API servers. Undefined if there is none. */
   readonly balancer: string | undefined

@@ -1,4 +1,4 @@
-// The two rows of a write of the user: the API server accepted it, and etcd stored it.
+// Explain shows an API write by the user as two rows: the API server accepted the write, and etcd stored it.
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
@@ -18,7 +18,7 @@ const namedObjectsMax = 3
 
 const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 
-/** Writes with the same topic share their rows. One that a webhook or policy affected has its own. */
+/** Returns a key under which similar writes share rows. A write that a webhook or policy affected gets a unique key. */
 export function userTopicOf(step: CauseStep): string {
   return effectsOf(step).length > 0 ? `${step.id}` : requestSortOf(step)
 }
@@ -27,7 +27,7 @@ function effectsOf(step: CauseStep): readonly string[] {
   return extensionEffects(writeOf(step)?.trace?.admission ?? [])
 }
 
-/** The sorts of request whose sentences differ. */
+/** Classifies a request by the sentence that it needs. Create, update and patch all count as `write`. */
 function requestSortOf({ verb }: CauseStep): 'write' | 'delete' | 'evict' {
   return verb === 'delete' || verb === 'evict' ? verb : 'write'
 }
@@ -39,10 +39,10 @@ export class UserWriteRow implements FoldedRow {
   readonly #first: CauseStep
   readonly #write: Write
   readonly #topology: Topology
-  /** The written objects, by their labels. */
+  /** The written objects, by their kind and name as a sentence shows them, such as `Deployment web`. */
   readonly #labels = new Map<string, StepObject>()
   #count = 0
-  /** Whether every write had as many confirmations as the first. */
+  /** Whether every write in this row was confirmed by as many etcd members as the first write. */
   #isCommitAlike = true
   /** Whether every write left its object in etcd, or every write removed it. */
   #isResultAlike = true

@@ -1,4 +1,4 @@
-// Words a chain of causes as the answer to Why.
+// Turns a chain of causes into the sentences with which Explain answers "What led to this?".
 
 import { writeOf } from '../../client/causes'
 import type { StoryRow } from '../../lab/explanations/story'

@@ -1,5 +1,5 @@
-// Describes a write by comparing the object before and after it. Only the kinds whose status tells a
-// story have code of their own, so the writes of a new controller need none.
+// Describes a write by comparing the object before and after it. Only a few kinds, such as Pod and Node, have special
+// wording, so the writes of a new controller need no code here.
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Node, Pod } from '../../api/generated/core-v1'
@@ -44,7 +44,7 @@ export function describeWrite(step: CauseStep, write: Write): Clause {
   const described = { kind, subjects: [name], ...clause, topic: `${kind} ${clause.topic}`, weight }
   if (step.actor !== 'kubelet') return described
   const { machine } = step
-  // Every node has a kubelet, so the sentence names this one, and can't stand for the others.
+  // Every node has a kubelet, so the sentence names this kubelet's node, and has no plural form to cover other nodes.
   const text = clause.text.replace(
     labelOf({ kind: 'Node', namespace: '', name: machine }),
     'its node',

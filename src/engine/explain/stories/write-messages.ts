@@ -1,4 +1,4 @@
-// Lists the messages of a write, as far as the cause record and the cluster's topology prove them.
+// Lists the network messages of an API write, from the client to etcd and the watchers, as far as they are known.
 import type { Write } from '../../client/causes'
 import type { Place, StepMessage } from '../../lab/explanations/story'
 import { formatList } from '../../lab/explanations/words'
