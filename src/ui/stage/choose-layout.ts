@@ -1,4 +1,5 @@
-// Chooses the layout of Machines: tiles, rows, or a reduced one. SPEC.md has their rules.
+// Chooses the layout of the Machines view: tiles (large pod cards), rows (one per workload), or a reduced layout that
+// shows only the focus, such as the objects of a lesson step. SPEC.md has their rules.
 
 import { type FocusRequest, focusInput } from './focus/focus-input'
 import { layOutFocus } from './focus/focus-layout'
@@ -12,12 +13,12 @@ import { WORKLOAD_RANK } from './layout/workload-cards'
 import { layOutRows, type RowsContent } from './rows/rows-layout'
 import { CARDS_ZOOM_MAX } from './surface/zoom-level'
 
-/** All that decides the layout. Its size is that of the stage's frame, in screen pixels. */
+/** All inputs that decide the layout. `width` and `height` are those of the stage's frame, in screen pixels. */
 export interface Scene extends StageInput {
   readonly typeScale: number
-  /** Undefined if the stage has no focus and can't be reduced. */
+  /** What a reduced layout must show. Undefined if the stage can't be reduced, such as for a real cluster. */
   readonly request: FocusRequest | undefined
-  /** True if the user has opened the card of hosted or folded masters. */
+  /** True if the user has expanded the single card that replaces hosted or folded (collapsed) masters. */
   readonly isCurtainOpen: boolean
   readonly hasStory: boolean
   /** True if the user's namespaces have frames. */
@@ -28,22 +29,25 @@ export interface Scene extends StageInput {
 
 /** Screen pixels reserved below the stage, for the React Flow attribution and the X-ray note. */
 export const FOOTER_HEIGHT = 14
-/** A narrower stage folds its healthy masters, in screen pixels. */
+/** A stage narrower than this, in screen pixels, collapses healthy masters into one card. */
 const FOLD_WIDTH = 480
-/** More workers get no rows, and scroll before they lose detail or text size. */
+/** With more workers than this, the row layout isn't used, and presenter mode doesn't shrink its text to fit. */
 const FEW_WORKERS_MAX = 6
-/** Tiles show this many workloads, if they fit. */
+/** The tile layout is used for at most this many workloads. More get the row layout. */
 const TILED_WORKLOADS_MAX = 2
-/** An audience can't scroll, so presenter mode gives up its text size in these steps. */
+/** An audience can't scroll, so presenter mode tries these smaller text scales until the stage fits. */
 const SMALLER_TYPE_SCALES = [1.4, 1.3, 1.2, 1.1, 1]
 
-/** Presenter mode gives up its text size for the names of the masters' components down to this scale. */
+/** Presenter mode shrinks its text down to this scale if that lets the masters show their components' names. */
 const NAMED_TYPE_SCALE_MIN = 1.3
 
-/** Whether the layout depends on which machines have a fault, even without a focus. */
+/** Whether the stage is narrow enough to collapse healthy masters, so that its layout depends on machine faults. */
 export const mayFold = ({ width }: Pick<Scene, 'width'>): boolean => width < FOLD_WIDTH
 
-/** Whether the app is large or has frames, or tiles don't show it whole. No fault but a split changes that. */
+/**
+ * Whether to use the row layout: the app is large, has namespace frames, or doesn't fit as tiles. The only fault that
+ * changes the result is a network split.
+ */
 export function wantsRows(scene: Scene): boolean {
   const { request, workers } = scene
   if (scene.isSplit || request?.targets[0] || workers.length > FEW_WORKERS_MAX) return false
@@ -56,7 +60,7 @@ export function wantsRows(scene: Scene): boolean {
   return chains.length > TILED_WORKLOADS_MAX || !isWhole(steady, chooseLayout(steady))
 }
 
-/** Returns the first layout that is whole, or else one that scrolls. Pass `rows` if `wantsRows`. */
+/** Returns the first layout in which everything fits, or else one that scrolls. Pass `rows` if `wantsRows` is true. */
 export function chooseLayout(given: Scene, rows?: RowsContent): StageLayout {
   const { request, terminalHost, canAddWorker } = given
   const scene = terminalHost ? { ...given, clients: [] } : given
@@ -68,13 +72,13 @@ export function chooseLayout(given: Scene, rows?: RowsContent): StageLayout {
   return { ...layout, terminalHost, addWorker }
 }
 
-/** The stage above a close-up is reduced, unless it is high enough for tiles. */
+/** Returns the tile layout, or the reduced layout if an open close-up leaves too little height for tiles. */
 function tilesOrReduced(scene: Scene): StageLayout {
   const tiles = inLargestType(scene, layOutTiles)!
   return (scene.request?.opened && !fits(scene, tiles) && reduce(scene, scene.request)) || tiles
 }
 
-/** Undefined for many workers' cards, which need the overview of the tiles. */
+/** Returns the layout that shows only the focus. Undefined if too many workers would need a card in it. */
 function reduce(scene: Scene, request: FocusRequest): StageLayout | undefined {
   return inLargestType(scene, (input, scaleMax) => {
     const wanted = focusInput({ ...input, ...curtainOf(scene, false) }, request)
@@ -84,7 +88,7 @@ function reduce(scene: Scene, request: FocusRequest): StageLayout | undefined {
   })
 }
 
-/** Returns a layout at the largest text size at which it is whole, or else at the smallest. */
+/** Returns a layout at the largest text size at which everything fits, or else at the smallest. */
 function inLargestType(
   scene: Scene,
   layOut: (input: StageInput, scaleMax: number) => StageLayout | undefined,
@@ -124,7 +128,7 @@ const workloadsOf = ({ chains = [] }: Scene) => chains.filter(({ rank }) => rank
 const fits = ({ height }: Scene, layout: StageLayout): boolean =>
   layout.height * layout.scale <= height - FOOTER_HEIGHT + 1
 
-/** Whether nothing scrolls, and each workload has a card with its whole name, and a line on each worker. */
+/** Whether nothing scrolls, each workload has a card with its full name, and each worker has room for a pod of each. */
 function isWhole(scene: Scene, layout: StageLayout): boolean {
   if (layout.rows) return layout.rows.fitsAll
   const [workloads, [worker]] = [workloadsOf(scene), scene.workers]

@@ -18,7 +18,7 @@ import { requestCounts, tracedLegs } from './requests/flow-context'
 export const DNS_SERVICE = 'kube-system/kube-dns'
 const ZONE_LABEL = 'topology.kubernetes.io/zone'
 
-/** Derives the key of DNS while it has a problem, a lesson points at it or pods call each other, and else ''. */
+/** Derives the DNS Service's key if DNS has a problem or is in focus, or pods call each other. Otherwise ''. */
 export function shownDns(session: Session, showSystem: boolean): Derived<string> {
   const { cluster } = session
   const [focus, counts, off] = [

@@ -25,13 +25,13 @@ export function useStageContext(): StageContextValue {
   return stage
 }
 
-/** Returns a machine's card, or the line that stands for it. Undefined if it has neither. */
+/** Returns the rectangle of a machine's card, or of the placeholder it is collapsed into. Undefined without either. */
 export function machineRect({ model, layout }: Omit<StageContextValue, 'views'>, id: string) {
   const curtain = model.hiddenMasters?.includes(id) ? layout.curtain : undefined
   return layout.machines.get(id) ?? curtain ?? tierOf(layout, id)?.line
 }
 
-/** Returns where the wires from a load balancer or from You to the masters begin. */
+/** Returns the rectangle at which the wires to the masters begin, for a load balancer or the user's computer. */
 export function entranceRect({ model, layout }: Omit<StageContextValue, 'views'>, id: string) {
   return (model.clients.includes(id) && layout.apiEndpoint) || layout.machines.get(id)
 }

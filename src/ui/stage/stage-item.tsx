@@ -53,7 +53,7 @@ interface ItemButtonProps extends ComponentProps<'button'> {
   onPress(): unknown
 }
 
-/** A small control of an item. Tab reaches it from that item. */
+/** A small button that belongs to a stage item, such as a pod. It is in the tab order only while that item is. */
 export function ItemButton({ subject, label, onPress, ...rest }: ItemButtonProps) {
   const isAtItem = rovingStore.use(({ at }) => at === subjectId(subject))
   return (

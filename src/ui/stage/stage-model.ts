@@ -55,9 +55,9 @@ export interface StageModel
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
-  /** The masters behind the curtain. Undefined if the stage hides none. */
+  /** The hosted or collapsed masters, which one placeholder card replaces. Undefined if the stage hides none. */
   readonly hiddenMasters?: readonly string[]
-  /** All machines that have no card of their own. Undefined before the layout. */
+  /** The machines that have no card of their own. Undefined until the layout has been computed. */
   readonly hidden?: readonly string[]
   /** The dedicated etcd machines. */
   readonly etcd: readonly string[]
@@ -108,7 +108,7 @@ export interface StageViews {
   readonly showsZones: Derived<boolean>
   /** The keys of the unscheduled pods, oldest first. */
   readonly waiting: Derived<readonly string[]>
-  /** The namespaces that get a frame in the rows. */
+  /** The namespaces that get a frame around their workloads in the row layout. */
   readonly frames: Derived<readonly string[]>
   headingRects(namespace: string, frame: Rect): readonly [subjectId: string, Rect][]
 }
@@ -123,7 +123,7 @@ export const serviceRowSubject = (key: string): Subject =>
 /** The minimum number of pods that fit in one row on a master card. */
 const MASTER_ROW = 2
 const MASTER_ROWS_MAX = 2
-/** Without workers, as in a copy of minikube, the masters have all pods and the workers' room. */
+/** The row limit in a cluster without workers, such as minikube, where the masters run all pods and have more room. */
 const LONE_MASTER_ROWS_MAX = 6
 
 /**
@@ -260,7 +260,7 @@ function actedWorkload(
   })
 }
 
-/** A cloud load balancer gets a card if it leads to a visible Service, an Ingress or a Gateway. */
+/** Derives the data of the Visitors card, and the cloud load balancers of visible Services, Ingresses and Gateways. */
 function entryCards(session: Session, services: Derived<readonly string[]>) {
   const [visitors, { entryPoints }] = [visitorsOf(session), viewsOf(session)]
   const { horizontalPodAutoscalers } = session.cluster
@@ -305,7 +305,7 @@ function visibleComponents(session: Session): Derived<StageModel['components']> 
   })
 }
 
-/** The sum of a Node's requests is known only if the page has the Node and all pods. */
+/** Derives whether a user's pod requests CPU or memory. False if the page can't list all pods and Nodes to sum them. */
 function ownRequests(session: Session): Derived<boolean> {
   const { pods, access } = session.cluster
   return derive(
@@ -317,7 +317,7 @@ function ownRequests(session: Session): Derived<boolean> {
   )
 }
 
-/** Above both limits, a compact card would show all of its pods as two or three stacks. */
+/** With more workers and more pods per worker than these limits, a compact card could show its pods only as counts. */
 const CROWDED_WORKERS = 30
 const CROWDED_PODS_PER_WORKER = 20
 
@@ -325,7 +325,7 @@ function isCrowded(workers: number, pods: number): boolean {
   return workers > CROWDED_WORKERS && pods > workers * CROWDED_PODS_PER_WORKER
 }
 
-/** The most columns of the Service row that the disks without a worker take. */
+/** The maximum number of columns in the Service row for disks that aren't attached to a worker. */
 const DISK_COLUMNS_MAX = 3
 
 /** Derives the disks on the stage, and the room that they need. */
@@ -359,7 +359,7 @@ function isOwnPodWithRequests({ metadata, spec }: Pod): boolean {
   })
 }
 
-/** Derives whether any worker is off, has a network fault, isn't Ready or keeps pods away. */
+/** Derives whether any worker is off, has a network fault, isn't Ready, or is cordoned or tainted by the user. */
 function workerFaults(session: Session): Derived<boolean> {
   const { lab, cluster } = session
   const { nodeReady } = viewsOf(session)
@@ -374,7 +374,7 @@ function workerFaults(session: Session): Derived<boolean> {
 
 type CardMachine = Pick<MachineState, 'id' | 'role' | 'zone' | 'runsWorkloads'>
 
-/** A Node without a machine keeps its worker's card. */
+/** Derives the machines' ids by role. A Node object whose machine doesn't exist is listed as a worker. */
 function machinesSource(session: Session): Derived<MachinesModel> {
   const { lab, cluster } = session
   const orphans = orphanNodesOf(session)

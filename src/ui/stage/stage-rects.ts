@@ -49,7 +49,7 @@ function componentRects(stage: StageContextValue, id: string): ReadonlyMap<Compo
   return rects
 }
 
-/** Returns the rectangles of the workloads' cards outside the rows, and of the items on them. */
+/** Returns the rectangles of the workload cards and of the items on them. Empty in the row layout. */
 function cardRects({ views, layout }: StageContextValue): ReadonlyMap<string, Rect> {
   const rects = views.chains.get().flatMap((chain) => {
     const card = layout.chips.get(subjectId(chain.root.subject))
@@ -58,9 +58,7 @@ function cardRects({ views, layout }: StageContextValue): ReadonlyMap<string, Re
   return new Map(rects)
 }
 
-/**
- * Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id.
- */
+/** Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id. */
 export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> {
   const { layout, model } = stage
   const rects = new Map(rowRects(stage))
@@ -96,7 +94,7 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
   return rects
 }
 
-/** Returns the card or button that stands for a claim or volume. Undefined for other objects. */
+/** Returns the rectangle of the card or overflow button that shows a PVC or PV. Undefined for other objects. */
 function diskRectOf(stage: StageContextValue, path: string): Rect | undefined {
   const isOfPath = (disk: DiskItem) =>
     disk.path === path || path === `/api/v1/persistentvolumes/${disk.volume}`

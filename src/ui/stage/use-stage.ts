@@ -1,4 +1,4 @@
-// Collects what decides the layout of Machines.
+// Collects the inputs of the Machines view's layout, and computes that layout.
 
 import { useMemo } from 'react'
 import type { Pod } from '#engine/api/generated/core-v1'
@@ -84,7 +84,7 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   }, [session, views, all, scene, rows, first])
 }
 
-/** Undefined for a real cluster, and for a stage that has no focus and nothing to fold. */
+/** Returns what a reduced layout must show. Undefined for a real cluster, or if nothing calls for such a layout. */
 function useFocusRequest(
   { podIndex, workers }: StageViews,
   foldsMasters: boolean,
@@ -115,7 +115,7 @@ function useFocusRequest(
   }, [session, podIndex, workers, opened, isNeeded])
 }
 
-/** Reduces the model to what has a card. */
+/** Returns the model with only the machines, cloud load balancers and Visitors that have a card in the layout. */
 function placedModel(all: StageModel, { machines, trafficCards }: StageLayout): StageModel {
   const placed = (ids: readonly string[]) => ids.filter((id) => machines.has(id))
   const { clients, balancers, masters, etcd, workers } = all

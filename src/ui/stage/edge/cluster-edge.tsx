@@ -10,11 +10,14 @@ import { originOf } from './origin'
 
 const StopMark = lazyComponent(() => import('./stop-mark'))
 
-/** The API's edge port, unless a load balancer or a real control plane is that edge port, and a request that stopped. */
+/**
+ * Draws two things on the cluster's outline: the label "API address", unless a load balancer or a real cluster's
+ * control plane is there, and the mark for a request of the user's that couldn't enter the cluster.
+ */
 export function ClusterEdge() {
   const { model, layout } = useStageContext()
   const stopped = useValue(stoppedAddressOf(useSession()))
-  // The mark leaves You, so it can't stand for a request of the visitors.
+  // The mark's wire starts at the user's computer, so it isn't drawn if visitors sent the request that stopped.
   const isVisit = useLab(
     (lab) => lab?.traffic?.some(({ url }) => originOf(url).host === stopped),
     [stopped],

@@ -1,4 +1,4 @@
-// Names the ways into a cluster.
+// Names the edge ports: the labels on the cluster's outline where outside requests enter, such as `node port 30080`.
 
 import type { Service } from '#engine/api/generated/core-v1'
 import { balancerAddresses } from '#engine/lab/entrances/addresses'
@@ -11,7 +11,7 @@ export interface EdgePortTables {
   readonly entryPoints: readonly EntryPoint[]
 }
 
-/** Returns the edge port through which a request from outside enters. Undefined if its address leads to none. */
+/** Returns how an outside request to `url` enters the cluster, such as `node port 30080`. Undefined if it can't. */
 export function edgePortNameOf(
   url: string,
   { services, entryPoints }: EdgePortTables,
@@ -30,8 +30,8 @@ export function edgePortNameOf(
 }
 
 /**
- * Returns the edge port of a cloud's load balancer, which is outside. A proxy connects to a node port.
- * Any other passes the packets on, and they keep the Service's port.
+ * Returns the name of the port at which a cloud load balancer's traffic enters the cluster. One in proxy mode connects
+ * to a node port. Any other forwards the packets, which keep the Service's port.
  */
 export function balancerEdgePortName(service: Service | undefined): string {
   const ports = service?.spec?.ports ?? []

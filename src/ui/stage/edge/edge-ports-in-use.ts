@@ -5,7 +5,7 @@ import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
 import { edgePortNameOf } from './edge-port-names'
 
-/** The edge ports that the visitors from outside use or will use, and the keys of the entrances behind them. */
+/** Derives where outside visitors enter, such as `node port 30080`, and the Services or Ingresses behind that. */
 export const edgePortsInUseOf = perSession((session) => {
   const { lab, cluster } = session
   const [visitors, { entryPoints }] = [visitorsOf(session), viewsOf(session)]

@@ -4,10 +4,10 @@ import { roundedPath } from '../layout/polyline'
 import { useStageContext } from '../stage-context'
 import { CutMark } from '../wires/entrance-wire'
 
-/** The distances from the edge to the mark, and from the mark to its text. */
+/** The distances from the cluster's outline to the cross that marks a stopped request, and from there to its text. */
 const [ABOVE_EDGE, TEXT_GAP] = [4, 12]
 
-/** Draws a request from You to an address that works only inside the cluster. It ends at the edge. */
+/** Draws the user's request to a cluster-internal address, as a wire that ends in a cross at the cluster's outline. */
 export default function StopMark({
   you,
   address,

@@ -11,7 +11,7 @@ import { edgePortsInUseOf } from './edge-ports-in-use'
 
 const TEXT_MARGIN = 6
 
-/** Draws an edge port for each card outside the edge that has a wire to the inside. */
+/** Draws a label, such as `node port 30080`, where the wire from each outside card crosses the cluster's outline. */
 export default function TrafficEdgePorts({ wires }: { readonly wires: readonly TrafficWire[] }) {
   const session = useSession()
   const { layout } = useStageContext()
@@ -19,7 +19,7 @@ export default function TrafficEdgePorts({ wires }: { readonly wires: readonly T
   const { services } = session.cluster
   useAll(services)
   const outside = [...layout.trafficCards].filter(([, rect]) => isOutside(layout, rect))
-  // In the rows, a load balancer lies on the edge, and is the edge port by itself.
+  // In the row layout, a load balancer's card lies on the cluster's outline, so a wire to it needs no port label.
   const isInside = (stop: string) =>
     !stop.startsWith(balancerKey('')) && !outside.some(([key]) => key === stop)
   return outside.map(([key, card]) => {

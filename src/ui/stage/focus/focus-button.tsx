@@ -12,7 +12,7 @@ import {
 const LEAVE = { label: 'Show everything', Icon: Expand, run: showEverything }
 const RETURN = { label: 'Focus on this step', Icon: Focus, run: restoreDirection }
 
-/** Returns the action that leaves a step's picture or returns to it. Undefined if it has none. */
+/** Returns the action that leaves or restores a lesson or Explain step's focus. Undefined if the step has no focus. */
 export function focusToggle({ lesson, follow, shown }: DirectionState) {
   const step = follow ?? lesson
   if (shown.focus.length > 0 || (step?.open && shown.open)) return LEAVE

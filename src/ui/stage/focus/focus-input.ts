@@ -1,4 +1,5 @@
-// Decides which parts of Machines a focus needs, and in which order a small viewport drops them.
+// Decides which parts of the Machines view a focus (such as a lesson step's objects) needs, and in which order a small
+// viewport drops them.
 
 import {
   type CloseUp,
@@ -17,7 +18,7 @@ export interface FocusInput extends Omit<StageInput, 'etcd'>, Readonly<Record<Ti
   readonly hasFullChains: boolean
   readonly podRows: number
   readonly hasWorkloadRow: boolean
-  /** The traffic cards with placeholders for those that don't exist yet, which reserves their rows. */
+  /** The Services, Ingresses and Visitors to reserve room for, including those in focus that don't exist yet. */
   readonly expected: Partial<TrafficInput>
   readonly opened: CloseUp['kind'] | undefined
   /** True if nothing is in focus, and a close-up leaves too little room for tiles. */
@@ -30,10 +31,10 @@ export type Faults = { readonly [machine: string]: readonly ComponentId[] }
 
 export interface FocusRequest extends Pick<FocusInput, 'opened' | 'hasWaitingPods'> {
   readonly targets: readonly StageTarget[]
-  /** The kind of each target that names objects, or '' while it is unknown. */
+  /** For each target that names API objects, their kind, or '' while it is unknown. */
   readonly kinds: readonly string[]
   readonly faults: Faults
-  /** The machines that have pods in focus. Undefined unless they are a few of many. */
+  /** The machines that run pods in focus. Undefined unless the cluster has many workers and only a few run them. */
   readonly hosts: readonly string[] | undefined
 }
 
@@ -109,7 +110,7 @@ export function focusInput(stage: StageInput, request: FocusRequest): FocusInput
     hasSlider: has('visitors') || stage.hasSlider,
     hasWorkerNotes: showsAll || stage.hasWorkerNotes,
     hasFullChains: !showsAll,
-    // Chips of a lower rank would yield to a workload's card.
+    // Raise each focused object's rank, because a low-ranked card, such as a ConfigMap's, only fills spare room.
     chains: showsAll
       ? stage.chains
       : stage.chains?.map((one) => ({ ...one, rank: Math.max(2, one.rank) })),
@@ -173,11 +174,11 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
     () => ({ zones: new Map() }),
     () => ({ podRows: 1 }),
   ]
-  // A close-up leaves room for little more than the row of its card, and Visitors.
+  // An open close-up leaves room for little more than the row of the card that it enlarges, and for Visitors.
   if (isOpenBelow) {
     steps.push(
       inTiers(UPPER, removed),
-      // That close-up draws the claim, so its card goes before the workload's.
+      // A claim's close-up already shows the claim, so the claim's card is dropped before the workload's.
       () => (opened === 'claim' ? { diskColumns: 0 } : {}),
       () => ({ chains: [], hasCurtain: false }),
       noEmptyRow,
@@ -189,7 +190,7 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
         : [noWorkloads, inTiers(['worker'], emptied)]),
     )
   } else if (opened) {
-    // A controller's close-up draws the workload. Beside the others, it outlasts workers that aren't named.
+    // Drop the workload cards first if a controller's close-up shows them anyway, or a worker is in focus or faulty.
     const keepsWorkloads = opened !== 'controller' && input.chains?.[0] && !input.worker.marked[0]
     steps.push(
       ...(keepsWorkloads ? [] : [noWorkloads]),
@@ -201,7 +202,7 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
       noWorkloads,
     )
   } else if (!showsAll && isPhone) steps.push(() => ({ chains: [] }), noEmptyRow)
-  // If only one row fits, it is that of the opened card.
+  // If only one row fits, keep the row of the card whose close-up is open.
   if (opened) steps.push(() => ({ hasVisitors: false }))
   const inputs = [input]
   for (const step of steps) inputs.push({ ...inputs.at(-1)!, ...step(inputs.at(-1)!) })

@@ -1,4 +1,4 @@
-// Lays out Machines under a focus: only the rows that it needs, as large as the viewport allows.
+// Lays out the Machines view for a focus, such as a lesson step's objects: only the rows it needs, as large as fits.
 
 import type { Rect } from '../../base/rect'
 import { tierRows } from '../layout/component-slots'
@@ -34,9 +34,9 @@ interface Fit {
 }
 
 const SCALES = [1.6, 1.45, 1.3, 1.15]
-/** An enlarged stage keeps this width, at which each of three workers has two columns of pods. */
+/** The stage is enlarged only while it keeps this width, at which each of three workers has two columns of pods. */
 const ENLARGED_WIDTH_MIN = 690
-/** A card's least width for a component with its state. */
+/** The minimum width at which a machine's card can show a component's name and its state. */
 const CARD_WIDTH = 150
 /** This many machines share a row even on a phone. */
 const COLUMNS_MIN = 3
@@ -64,7 +64,7 @@ export function layOutFocus(wanted: FocusInput, scaleMax: number): StageLayout {
     for (const fit of [...fits, smallest]) {
       const spareOf = (changes: Partial<FocusInput>) =>
         height / fit.scale - place({ ...input, ...changes }, fit).height
-      // A reason or a fault takes its room from the pods, so that it doesn't change the scale.
+      // The text for a Pending pod or a worker's fault takes its room from the pods, so that the scale doesn't change.
       const steady = spareOf({ hasWaitingReason: false, hasWorkerNotes: false })
       if (steady < 0 || spareOf({ podRows: Math.min(2, input.podRows) }) < 0) continue
       const gap = Math.min(EXTRA_MAX.gap, Math.floor(steady / GAPS_MAX / 3))
@@ -78,7 +78,7 @@ export function layOutFocus(wanted: FocusInput, scaleMax: number): StageLayout {
   return place(inputs.at(-1)!, smallest)
 }
 
-/** Chooses the machines of a tier that get a card, their grid, and the inside of a card. */
+/** For the machines of one role, chooses which get a card, the grid of those cards, and their rows of components. */
 function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidthMin }: Fit) {
   const tier = input[role]
   const isWanted = tier.hasPods || tier.components.length > 0 || tier.marked.length > 0
@@ -86,7 +86,7 @@ function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidth
   const lanes = zoneLanes(ids, input.zones)
   const widthOf = (shape: Parameters<typeof workerWidthAt>[0]) =>
     workerWidthAt(shape, fullSpan(input.width / scale))
-  // Lanes are equally wide, so one with a single worker would waste room.
+  // All zones' lanes are equally wide, so a zone with a single worker would waste room.
   const hasLanes = lanes?.every(([, workers]) => workers.length > 1)
   const shapes = [...(lanes && hasLanes ? shapesOf(lanes) : []), ...shapesOf([['', ids]])]
   const shape =
@@ -110,7 +110,7 @@ function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidth
 function workerBottom(input: FocusInput, density: Density) {
   const { padding, disk, diskCable } = SPACING[density]
   const { hasPods, traitLines } = input.worker
-  // The status stands in the foot, because the components are what the focus is about.
+  // A worker's status goes in the card's footer, so that it doesn't replace the components that are in focus.
   const footLines = Number(
     (!!input.hasWorkerFoot && (traitLines > 0 || hasPods)) || !!input.hasWorkerNotes,
   )
@@ -189,7 +189,7 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   const expected = (at: number) =>
     placeTraffic({ ...input, ...input.expected }, { ...row(), y: at })
   const hasTraffic = expected(0).trafficCards.size > 0
-  // Add worker stands below the last worker, unless that is a master, whose card is too low.
+  // The Add worker button goes below the last worker. It is omitted if the masters run workloads.
   const hasButton = input.canAddWorker && plan.hasCards && !input.workerMasters
   if (hasTraffic) skip(channel)
   else if (hasButton) y += ADD_WORKER_LINE

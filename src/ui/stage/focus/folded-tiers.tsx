@@ -6,7 +6,7 @@ import { Card } from '../cards/card'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 
-/** The lines that stand for healthy machines with nothing in focus. A click unfolds one. */
+/** Bars such as "3 workers, healthy", which replace healthy machines that aren't in focus. A click expands one. */
 export function FoldedTiers() {
   const page = usePage()
   return useStageContext().layout.tiers?.map(({ role, ids, folded, line }) => {

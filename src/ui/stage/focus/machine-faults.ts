@@ -1,4 +1,4 @@
-// Finds the machines that need a full card. That must also work while the diagnosis is hidden.
+// Finds the unhealthy machines, which a reduced layout must not collapse. It also works while the diagnosis is hidden.
 import { entryOf, machineId } from '#engine/lab/diagnosis/diagnosis'
 import { actsAsWorker } from '#engine/lab/machine-roles'
 import type { MachineState } from '#engine/lab/state'
@@ -12,7 +12,7 @@ import { hidesMachineFaults, spoilersOf, spoilersStore } from '../../session/tea
 import { WORKER_COMPONENTS } from '../layout/component-slots'
 import type { Faults } from './focus-input'
 
-/** Derives the machines that must not be called healthy. In a challenge, that is all of them. */
+/** Derives each unhealthy machine's stopped components. While a challenge hides faults, it lists all machines. */
 export const faultsOf = perSession((session) => {
   const { lab, cluster } = session
   const { nodeReady, components } = viewsOf(session)
@@ -30,7 +30,7 @@ export const faultsOf = perSession((session) => {
       const { id, role, power, links, processes } = machine
       const statuses = power === 'on' ? statusesOn(machine) : []
       const isNode = role === 'master' || role === 'worker'
-      // Both ends list a faulty link, so an isolated machine would mark all the others.
+      // Both ends list a faulty link, so a worker counts as faulty only if its links to most machines are.
       const hasBadLinks =
         role === 'master' || role === 'etcd' ? links.length > 0 : links.length > machines.length / 2
       const isHealthy =

@@ -1,4 +1,4 @@
-// Decides whether a focus reduces Machines, or only dims the rest of the namespaces' frames.
+// Decides whether a focus, such as a lesson step's objects, hides the rest of the Machines view or only dims it.
 import { resolveResource } from '#engine/lab/lessons/stage-targets'
 import { type Focus, focusOf } from '../../kinds/cluster/focus'
 import { framedNamespacesOf } from '../../kinds/cluster/namespaces'
@@ -10,10 +10,10 @@ import { directionStore } from '../../session/view/direction-state'
 import { LASTING_KINDS } from '../rows/row'
 
 const HEADING_KINDS = ['Namespace', 'ResourceQuota', 'LimitRange']
-/** The kinds that the rows draw, besides those of headings and lasting workloads. */
+/** The kinds that the row layout draws, besides `HEADING_KINDS` and long-running workloads. */
 const ROW_KINDS = ['Pod', 'Job', 'Service', 'Ingress', 'Gateway', 'HorizontalPodAutoscaler']
 
-/** Returns the kind and the namespace of each target that names objects. A Namespace is its own. */
+/** Returns the kind and the namespace of each target that names objects. For a Namespace, that is its own name. */
 function subjectsOf({ targets }: Focus) {
   return targets
     .filter((target) => target.type === 'objects')
@@ -29,7 +29,7 @@ export const namesHeading = (focus: Focus, name: string): boolean =>
     ({ kind, namespace }) => HEADING_KINDS.includes(kind) && [name, '*'].includes(namespace),
   )
 
-/** Whether a focus is about namespaces, and the rows can draw all of its subjects. */
+/** Whether a focus names a namespace or spans several, and the row layout can draw all of its objects. */
 function isAboutFrames(focus: Focus): boolean {
   const subjects = subjectsOf(focus)
   const namespaces = new Set(subjects.map(({ namespace }) => namespace))
@@ -42,7 +42,7 @@ function isAboutFrames(focus: Focus): boolean {
   return isDrawn && (hasHeading || namespaces.size > 1 || namespaces.has('*'))
 }
 
-/** The namespaces that Machines frames. A focus can ask for `default`, even if it is empty or alone. */
+/** Derives the namespaces that get a frame on the stage. A focus on `default` adds it, even if it is empty or alone. */
 export function stageFramesOf(session: Session, showSystem: boolean): Derived<readonly string[]> {
   const [focus, frames] = [focusOf(session), framedNamespacesOf(session, showSystem)]
   return derive([focus, frames], () => {
@@ -52,7 +52,7 @@ export function stageFramesOf(session: Session, showSystem: boolean): Derived<re
   })
 }
 
-/** The focus to which Machines is reduced. Undefined if there is none, or if it only dims. */
+/** Derives the focus outside which the Machines view hides objects. Undefined without a focus, or if it only dims. */
 export const stageFocusOf = perSession((session) => {
   const [focus, frames] = [focusOf(session), stageFramesOf(session, false)]
   const directions = directionStore(session.page)

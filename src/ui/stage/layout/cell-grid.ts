@@ -42,12 +42,12 @@ const SIZES: { readonly [size in PodSize]: { readonly min: Size; readonly max: S
 /** The minimum size of a tall cell: one line of text and one row of cubes. */
 const TALL: Size = { width: 124, height: 62 }
 
-/** The width of a line that holds a cube and the random end of a pod's name. */
+/** The minimum width of a one-line cell that shows the pod's cube icon and the random suffix of its name. */
 const NAMED_WIDTH_MIN = 74
 
 export const CELL_GAP = 6
 
-/** Returns the size that suits a cell which no grid has placed. */
+/** Returns the form of a pod's cell that suits a given width and height, for cells that aren't part of a grid. */
 export function cellSizeOf({ width, height }: Size): PodSize {
   if (width < NAMED_WIDTH_MIN) return 'cube'
   return height >= SIZES.card.min.height && width >= SIZES.card.min.width ? 'card' : 'line'
@@ -99,7 +99,7 @@ function fittingGrid(body: Rect, size: PodSize, pods: number): CellGrid | undefi
   return largest && gridOf(body, size, largest)
 }
 
-/** Returns the grid with as many lines as a card holds. Pods that don't fit into it are counted. */
+/** Returns the grid with as many one-line pod cells as fit on a card. Further pods are shown as a count. */
 export function densestLines(body: Rect): CellGrid {
   const { min } = SIZES.line
   const columns = Math.max(1, countIn(body.width, min.width, CELL_GAP))
@@ -109,9 +109,9 @@ export function densestLines(body: Rect): CellGrid {
 export interface CellNeeds {
   /** The most pods that a worker has. */
   readonly present: number
-  /** The number of pods that a worker should hold without a change of size. */
+  /** The number of pods that should fit on a worker without its cells having to shrink. */
   readonly reserved: number
-  /** False if pods are counted as soon as they lose their names. */
+  /** False if pods that have no room for their names are shown as a count, and not as bare cube icons. */
   readonly allowsCubes: boolean
 }
 
@@ -119,7 +119,7 @@ const FEW_PODS_MAX = 4
 
 /** Chooses the largest cells with which a worker has room for the pods that it may get. */
 export function workerGrid(body: Rect, { present, reserved, allowsCubes }: CellNeeds): CellGrid {
-  // A small app takes the risk that a failure changes the size of its pods.
+  // With few pods, large cells matter more than spare room, so they may shrink when a failed worker's pods arrive.
   const counts =
     reserved > FEW_PODS_MAX
       ? [reserved]
@@ -138,7 +138,7 @@ export function workerGrid(body: Rect, { present, reserved, allowsCubes }: CellN
   return densestLines(body)
 }
 
-/** Chooses the cells of a worker with stacks, which need room for a name and a count. */
+/** Returns the grid for a worker whose pods are stacked (shown as counts). Each cell needs a name and a count. */
 export const stackGrid = (body: Rect, cells: number): CellGrid =>
   fittingGrid(body, 'card', cells) ?? fittingGrid(body, 'line', cells) ?? densestLines(body)
 
@@ -166,7 +166,7 @@ export function tallGrid(
   return { ...grid, squares: { columns: across, pitch: width / across } }
 }
 
-/** Returns a grid of lines on a card that is `m` times magnified. */
+/** Returns a grid of one-line pod cells on a card that is `m` times magnified. */
 function magnifiedLines(
   area: Rect,
   m: number,
@@ -200,17 +200,17 @@ export function masterGrid(
   return magnifiedLines(area, m, { columns, rows })
 }
 
-/** A wider waiting area has its pods beside the reason, and a narrower one above it. */
+/** From this width, the waiting area shows Pending pods beside the reason why they wait, and otherwise above it. */
 const WAITING_LINE_WIDTH = 260
 const WAITING_CELL_WIDTH = 150
 const WAITING_ROWS_MAX = 3
-/** The height that a column keeps for three lines of the reason. */
+/** The height that a narrow waiting area reserves for three lines on why a pod can't be scheduled. */
 const REASON_HEIGHT = 48
 
 export const isWaitingLine = ({ waiting, magnification }: StageLayout): boolean =>
   waiting.width / magnification >= WAITING_LINE_WIDTH
 
-/** Returns the grid of the pods that have no node. It leaves room for the reason. */
+/** Returns the grid of the pods that have no node. It leaves room for the reason why they can't be scheduled. */
 export function waitingGrid(layout: StageLayout): CellGrid {
   const { waiting, magnification: m, hasWaitingReason } = layout
   if (!isWaitingLine(layout)) {

@@ -16,11 +16,11 @@ type Row = ComponentRows[number]
 const MASTER: Row = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler']
 export const WORKER_COMPONENTS: Row = ['kubelet', 'runtime', 'kube-proxy']
 
-/** A master of this width holds the names of two components side by side. */
+/** From this width, a master's card has room for the names of two components side by side. */
 export const NAMES_WIDTH_MIN = 154
-/** A master of this width holds its name, a dot for each component and its power button. */
+/** From this width, a master's name, a status dot per component and its power button fit on one line. */
 export const ONE_LINE_WIDTH_MIN = 150
-/** The width of a component with its dot, its name and its crown or key. */
+/** The width of a component's label: its status dot, its name and its crown or key icon. */
 const COMPONENT_WIDTH = 92
 /** The width of a component with its state beside its name. A narrower one has a second line. */
 export const WORDED_WIDTH = 156
@@ -36,7 +36,7 @@ function namedRows(ids: Row, cardWidth: number): ComponentRows {
   return inColumns(ids, cardWidth >= NAMES_WIDTH_MIN ? 2 : 1)
 }
 
-/** Returns how many rows a master has below its name. With 0, its dots stand beside the name. */
+/** Returns the number of component rows below a master's name. 0 if its status dots fit beside the name. */
 export function masterRowCount(cardWidth: number, hasNames: boolean): number {
   return hasNames ? namedRows(MASTER, cardWidth).length : Number(cardWidth < ONE_LINE_WIDTH_MIN)
 }
@@ -45,7 +45,7 @@ export function masterRowCount(cardWidth: number, hasNames: boolean): number {
 const reported = ({ components }: Pick<StageInput, 'components'>, id: string): Row =>
   MASTER.filter((name) => !components || components[id]?.includes(name))
 
-/** Returns the rows of a card among the workers, which can belong to a master. */
+/** Returns the rows of components on a worker's card. A master that runs workloads also has such a card. */
 export function workerRowsAt(
   input: Pick<StageInput, 'components' | 'workerMasters'>,
   id: string,
@@ -59,7 +59,7 @@ export function workerRowsAt(
   return [...namedRows(control, cardWidth), ...(own[0] ? [own] : [])]
 }
 
-/** Arranges the components of a tier's cards. `head` is the height of a card above its pods. */
+/** Arranges the components on the cards of one machine role. The returned `head` is a card's height above its pods. */
 export function tierRows({ components, named, traitLines }: Tier, width: number, density: Density) {
   const { head, componentRow } = SPACING[density]
   const inner = width - 2 * PADDING
@@ -73,7 +73,7 @@ export function tierRows({ components, named, traitLines }: Tier, width: number,
   return { rows, pitch, head: head + traitLines * TRAIT_LINE + rows.length * pitch + 1 }
 }
 
-/** Undefined unless the layout is reduced to a focus. */
+/** Returns a machine's tier (the machines of its role). Undefined unless the layout is reduced to a focus. */
 export const tierOf = ({ tiers }: StageLayout, machine: string) =>
   tiers?.find(({ ids }) => ids.includes(machine))
 

@@ -1,4 +1,4 @@
-// Lays out the top half, which tiles and rows share: the top row, the masters and any etcd machines.
+// Lays out the top half of both the tile and the row layout: the top row, the masters and any etcd machines.
 
 import type { Rect } from '../../base/rect'
 import { masterRowCount, NAMES_WIDTH_MIN, ONE_LINE_WIDTH_MIN } from './component-slots'
@@ -20,7 +20,7 @@ import type { TopRow } from './top-row'
 import { placeTopRow } from './top-row'
 
 interface ControlPlane extends TopRow {
-  /** The tinted part of the cluster's shape. Its height is 0 if the masters are among the workers. */
+  /** The control plane's tinted area inside the cluster's outline. Its height is 0 if the masters run workloads. */
   readonly control: Rect
   readonly controlLabel: Rect
   readonly entranceBottom: number
@@ -31,13 +31,13 @@ interface ControlPlane extends TopRow {
 
 /** The extra gap below the masters while the network is split. */
 export const SPLIT_GAP = 26
-/** The extra gap above several rows of masters, for the votes of the upper side. */
+/** The extra gap above several rows of masters during a network split, for the etcd votes of the upper side. */
 const SPLIT_GAP_ABOVE = 14
 const MASTER_WIDTH_MAX = 380
-/** The height that a card of folded masters adds for the names of their components. */
+/** The extra height of the single card that replaces collapsed masters, for the names of their components. */
 const FOLDED_COMPONENTS = 24
 const LABEL_LINE = 16
-/** The room beside the control plane for the wire from Visitors, which doesn't need the masters. */
+/** The room beside the control plane for the wire from the Visitors card, whose requests bypass the masters. */
 const BYPASS_WIDTH = 14
 
 /** `wantsNames` is false if the masters should have dots in place of their components' names. */
@@ -71,9 +71,9 @@ export function placeControlPlane(
   const curtain = input.hasCurtain ? placeCurtain(input, row, bottom) : undefined
   if (curtain) bottom = curtain.y + curtain.height
   const { columns, cardWidth } = gridIn(row, masters.length)
-  // Only a phone has the height for a column of names.
+  // Only a phone's stage has the height to list a narrow master's components in a single column.
   const hasMasterNames = wantsNames && (cardWidth / m >= NAMES_WIDTH_MIN || width < PHONE_WIDTH)
-  // A low stage has no line for a narrow master's dots.
+  // On a low stage, a narrow master gets no extra row for its components' status dots.
   const rows =
     hasMasterNames || input.height >= LOW_HEIGHT ? masterRowCount(cardWidth / m, hasMasterNames) : 0
   const masterHead = head + rows * componentRow + (rows && padding / 2)
@@ -105,7 +105,7 @@ export function placeControlPlane(
   }
 }
 
-/** The masters stand above the workers. If that is too narrow, they also take the columns beside them. */
+/** Returns the horizontal range of the masters: that of the workers, or a wider one if their cards need it. */
 function chooseSpan(input: StageInput, row: RowGeometry, wantsNames: boolean): Span {
   const right = row.width - MARGIN - (input.hasTopVisitors ? BYPASS_WIDTH : 0)
   const spans = [
@@ -130,7 +130,7 @@ function gridIn({ left, right, m }: RowGeometry, count: number) {
   }
 }
 
-/** The plane's name has the left column or, if the masters need that, the line above them. */
+/** Places the control plane's label left of the masters, or above them if they take the stage's full width. */
 function placeLabel({ left, m }: RowGeometry, control: Rect, { apiEndpoint }: TopRow): Rect {
   const edgePortLeft = apiEndpoint?.x ?? Number.POSITIVE_INFINITY
   if (left === MARGIN) {
@@ -141,7 +141,7 @@ function placeLabel({ left, m }: RowGeometry, control: Rect, { apiEndpoint }: To
   return { x: MARGIN, y: control.y, width, height: control.height }
 }
 
-/** Places the card that stands for hosted or folded masters. */
+/** Places the single card (the curtain) that replaces hosted or collapsed masters. */
 function placeCurtain(input: StageInput, row: RowGeometry, top: number): Rect {
   const { left, right, m, density } = row
   const { line, wireRow } = SPACING[density]

@@ -7,7 +7,7 @@ import type { StageLayout } from './stage-layout'
 /** One disk, or the button that lists the disks that don't fit beside the others. */
 export interface PlacedDisk {
   readonly rect: Rect
-  /** The disks that the card stands for. A button's are sorted with the problems first. */
+  /** The card's one disk, or the disks that the overflow button lists, with the problems first. */
   readonly disks: readonly DiskItem[]
   /** The ID of the button. Undefined for the card of a single disk. */
   readonly button?: string

@@ -1,4 +1,4 @@
-// The cluster's edge is a rectangle. Wires from the cards outside it cross it only at edge ports.
+// The cluster's edge is its rectangular outline. Wires from outside cross it only at labeled openings, the edge ports.
 
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
@@ -7,27 +7,27 @@ import type { StageLayout } from './stage-layout'
 
 type Layout = Pick<StageLayout, 'width' | 'edge' | 'density' | 'rows' | 'magnification'>
 
-/** The padding of an edge port, on both sides together. It must match edge.css. */
+/** The left plus right padding of an edge port, a label on the cluster's outline. It must match edge.css. */
 const DOOR_PADDING = 14
-/** An edge port may be wider than a narrower card, up to this width. */
+/** An edge port's label is no wider than the card that it belongs to, or than this width if that is larger. */
 const DOOR_WIDTH_MIN = 110
 
 export function edgeRect(width: number, top: number, bottom: number): Rect {
   return { x: EDGE_MARGIN, y: top, width: width - 2 * EDGE_MARGIN, height: bottom - top }
 }
 
-/** Whether a card lies wholly above or below the edge. False if the layout has no edge. */
+/** Whether a card lies wholly above or below the cluster's outline. False if the layout has no outline. */
 export function isOutside({ edge }: Layout, card: Rect): boolean {
   return !!edge && (card.y + card.height < edge.y || card.y > edge.y + edge.height)
 }
 
-/** Returns where the wires of Visitors or of a cloud's load balancer cross the edge. */
+/** Returns where the wires of the Visitors card or of a cloud load balancer cross the cluster's outline. */
 export function edgePortOf({ edge, rows }: Layout, card: Rect): Point {
   const { y, height } = edge!
   return rows ? { x: rows.entryX, y } : { x: centre(card).x, y: y + height }
 }
 
-/** Returns the room for the edge port of a card outside the edge, which holds `text`. */
+/** Returns the rectangle of the label with `text` where an outside card's wire crosses the cluster's outline. */
 export function edgePortRect(layout: Layout, card: Rect, text: string): Rect {
   const { x, y } = edgePortOf(layout, card)
   const m = layout.magnification

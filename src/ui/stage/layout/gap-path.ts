@@ -2,9 +2,7 @@ import { centre, type Point } from '../../base/rect'
 import { GAP, MARGIN } from './sizes'
 import type { StageLayout } from './stage-layout'
 
-/**
- * The number of parallel wires that fit in one gap between cards, and the distance between them.
- */
+/** The number of parallel wires that fit in one gap between cards, and the distance between them. */
 const LANES = 3
 const LANE_SPACING = 3
 
@@ -35,7 +33,7 @@ export function gapPath(
   const first = { x: start.x, y: out }
   const last = { x: finish.x, y: back }
   if (Math.abs(out - back) < 1) return [start, first, last, finish]
-  // The left column is in the way if the masters reach across it.
+  // The wire takes the left side only if no master's card reaches into the column of workload cards there.
   const left = workerGrid.lefts[0] ?? MARGIN
   const isLeft =
     start.x + finish.x < width + left &&

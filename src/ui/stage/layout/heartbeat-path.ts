@@ -8,7 +8,7 @@ const CLEARANCE = STRIP_GAP / 2
 const CORNER = 12
 const ABOVE_WORKERS = 3
 
-/** Returns the y coordinate of the rail below the control plane, at which the lines end. */
+/** Returns the y coordinate of the horizontal line below the control plane, where the workers' heartbeat lines join. */
 export const railOf = ({ control, density }: StageLayout): number =>
   control.y + control.height + SPACING[density].lane / 2
 

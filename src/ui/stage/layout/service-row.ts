@@ -13,14 +13,14 @@ export interface TrafficInput {
   readonly services: readonly string[]
   /** The API paths of the Ingresses and Gateways. */
   readonly entryPoints?: readonly string[]
-  /** The keys of the Services that have a cloud load balancer. That of the visitors comes first. */
+  /** The keys of the Services that have a cloud load balancer. The Service that visitors use comes first. */
   readonly cloudBalancers?: readonly string[]
   readonly hasVisitors?: boolean
   /** True if the visitors come from outside the cluster. */
   readonly areVisitorsOutside?: boolean
   /** True if the card of the visitors should have room for the slider of their rate. */
   readonly hasSlider?: boolean
-  /** True if the layout has the cluster's edge. Only a reduced layout can lack it. */
+  /** True if the layout draws the cluster's outline. Only a layout that is reduced to a focus can lack it. */
   readonly hasEdge?: boolean
   /** The number of columns that the disks without a worker need. */
   readonly diskColumns?: number
@@ -29,9 +29,9 @@ export interface TrafficInput {
 export interface TrafficLayout {
   /** The cards of API objects, keyed by Service key or by the path of an Ingress or Gateway. */
   readonly services: ReadonlyMap<string, Rect>
-  /** All cards that requests pass, from top to bottom: also those that aren't API objects. */
+  /** All cards that requests pass, from top to bottom, including Visitors and cloud load balancers. */
   readonly trafficCards: ReadonlyMap<string, Rect>
-  /** The room for the disks that no single worker has. Undefined if there are none. */
+  /** The room for the disks that aren't attached to one worker. Undefined if there are none. */
   readonly unattachedDisks: Rect | undefined
 }
 
@@ -41,7 +41,7 @@ const DISKS = 'disks'
 
 export const DNS_WIDTH = 74
 export const ADD_WORKER_WIDTH = 94
-/** The line at the bottom of the cluster's shape, which holds its name. */
+/** The height of the line with the label "Cluster", at the bottom of the cluster's outline. */
 export const NAME_LINE = { roomy: 24, tight: 18 }
 /** The gap between cards that a straight wire joins. */
 const WIRE_GAP = 22
@@ -66,7 +66,7 @@ const widthOf = ({ items, gap }: Pick<Row, 'items' | 'gap'>, size: 'min' | 'max'
 const sized = (keys: readonly string[], min: number, max: number): readonly Item[] =>
   keys.map((key) => ({ key, min, max }))
 
-/** Wraps cards into rows. The first row has its own span, because it shares its line. */
+/** Wraps cards into rows. The first row is narrower, because it shares its line with DNS and the Add worker button. */
 function wrap(items: readonly Item[], row: RowGeometry, first: Span = row): Row[] {
   const rows: { items: Item[]; gap: number; span: Span }[] = []
   let free = 0
@@ -82,7 +82,7 @@ function wrap(items: readonly Item[], row: RowGeometry, first: Span = row): Row[
   return rows
 }
 
-/** DNS comes and goes, so the first row always keeps room for it, and for Add worker. */
+/** Returns the range of the first Service row. It leaves room for Add worker, and for DNS even while that is hidden. */
 function firstSpanOf({ isBare, dns }: TrafficInput, { left, right, m, width }: RowGeometry): Span {
   const hasButton = !isBare && width >= PHONE_WIDTH
   return {
@@ -109,7 +109,7 @@ function rowsOf(input: TrafficInput, row: RowGeometry): readonly Row[] {
   const isOneLine = line.items[0] && widthOf(line, 'min') * row.m <= row.right - row.left
   const rows = [...upper, ...(isOneLine ? [line] : groups.flatMap((one) => wrap(one, row)))]
   if (!outside[0]) return rows
-  // The provider's details list the load balancers that don't fit.
+  // Load balancers that don't fit get no card. The cloud provider's details still list them.
   const span = fullSpan(row.width)
   const fits = (_: Item, index: number) =>
     widthOf({ items: outside.slice(0, index + 1), gap: WIRE_GAP }, 'min') * row.m <=
@@ -118,7 +118,7 @@ function rowsOf(input: TrafficInput, row: RowGeometry): readonly Row[] {
 }
 
 interface PlacedTraffic extends TrafficLayout {
-  /** The y coordinate of the cluster's edge. */
+  /** The y coordinate of the bottom of the cluster's outline. */
   readonly insideBottom: number
   readonly bottom: number
 }

@@ -18,7 +18,7 @@ interface Spacing {
   readonly padding: number
   /** The height of a card with one line of text. */
   readonly line: number
-  /** The height of a card that lies on the cluster's edge. */
+  /** The height of an edge port: a card on the cluster's outline through which requests enter. */
   readonly edgePort: number
   /** The gap between the load balancer and the masters. */
   readonly wireRow: number
@@ -26,7 +26,7 @@ interface Spacing {
   readonly head: number
   /** The distance from one row of components to the next. */
   readonly componentRow: number
-  /** The gap above the workers, which holds the heartbeats and the label of a decision. */
+  /** The gap above the workers, for the heartbeat lines and the label of a control plane decision. */
   readonly lane: number
   /** The height of a disk's card below a worker, and its distance from the worker. */
   readonly disk: number
@@ -46,7 +46,7 @@ export const SPACING: { readonly [density in Density]: Spacing } = {
 
 /** A narrower stage is laid out for a phone. */
 export const PHONE_WIDTH = 560
-/** A lower stage drops whole rows before it scrolls. */
+/** On a stage lower than this, layouts save height, such as by putting a master's status dots beside its name. */
 export const LOW_HEIGHT = 360
 
 /** A range of x coordinates. */
@@ -75,7 +75,7 @@ export const DISK_HEIGHT = 42
 /** The room beside a machine's pods, through which wires run. */
 export const CARD_PADDING = 8
 export const CARD_WIDTH_MAX = 520
-/** A machine's card of this width holds its name and its power button. */
+/** The minimum width of a machine's card, which is enough for its name and its power button. */
 export const CARD_WIDTH_MIN = 98
 /** The distance from one row of pods on a master's card to the next. */
 export const MASTER_LINE = 28
@@ -96,7 +96,7 @@ export function estimateWidth(text: string): number {
 
 /** The distance from the stage's sides to the cluster's edge. */
 export const EDGE_MARGIN = 10
-/** The most room for the visitors' edge port in the top edge. */
+/** The maximum width of the label at which visitors' requests cross the top of the cluster's outline. */
 export const TOP_DOOR_WIDTH = 132
 
 /** The gap between two rows of pods. */

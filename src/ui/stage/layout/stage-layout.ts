@@ -23,7 +23,7 @@ export interface StageInput extends TrafficInput {
   /** Those of `workers` that are simulated masters. Undefined if there are none. */
   readonly workerMasters?: readonly string[]
   readonly canAddWorker?: boolean
-  /** True if the app has enough workloads for rows. */
+  /** True if the app has enough workloads for the layout with one row per workload. */
   readonly isLargeApp?: boolean
   /** The zone of each worker, or '' for none. Lanes are sorted by zone name. */
   readonly zones: ReadonlyMap<string, string>
@@ -33,7 +33,7 @@ export interface StageInput extends TrafficInput {
   readonly chains?: readonly ChainOutline[]
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
   readonly hasWaitingReason?: boolean
-  /** True if any worker has something to say in its status line. */
+  /** True if any worker has a status to show, such as being off, not Ready or cordoned. */
   readonly hasWorkerNotes?: boolean
   /** True if the workers should show their labels or their meters, if there is room. */
   readonly hasWorkerFoot?: boolean
@@ -41,7 +41,7 @@ export interface StageInput extends TrafficInput {
   readonly isCrowded?: boolean
   /** True if the cluster has claims or volumes. Each worker then has room for disks below it. */
   readonly hasDisks?: boolean
-  /** True while the network is split. Each side's votes are then written below the masters. */
+  /** True while the network is split. Each side's etcd votes are then shown below the masters. */
   readonly isSplit?: boolean
   /** True in presenter mode, where a layout that doesn't fit is tried again in smaller type. */
   readonly isEnlarged?: boolean
@@ -52,9 +52,9 @@ export interface StageInput extends TrafficInput {
    * represents them, and their own cards may be hidden.
    */
   readonly hasCurtain?: boolean
-  /** True if Visitors stand in the top row, outside the edge. */
+  /** True if the Visitors card is in the top row, outside the cluster's outline. */
   readonly hasTopVisitors?: boolean
-  /** True if the masters are folded into the curtain. */
+  /** True if a narrow stage has collapsed the healthy masters into one card. */
   readonly isFolded?: boolean
   /** The visible components of each master of a real cluster. Undefined in the simulator. */
   readonly components?: { readonly [master: string]: readonly ComponentId[] } | undefined
@@ -68,9 +68,9 @@ export interface StageLayout
   extends TrafficLayout,
     WorkloadCards,
     Pick<TopRow, 'apiEndpoint' | 'clientWire' | 'provider'> {
-  /** What the machines of each role show under a focus. Undefined in tiles and rows. */
+  /** What the machines of each role show in a layout that is reduced to a focus. Undefined in other layouts. */
   readonly tiers?: readonly PlacedTier[]
-  /** Undefined unless each workload has a row. */
+  /** The positions of the workloads' rows. Undefined unless this is the layout with one row per workload. */
   readonly rows?: PlacedRows
   /** The size of the whole stage, in stage pixels. At zoom `scale` it fits or scrolls. */
   readonly width: number
@@ -82,7 +82,7 @@ export interface StageLayout
    */
   readonly magnification: number
   readonly machines: ReadonlyMap<string, Rect>
-  /** The cluster's shape. Undefined if a reduced layout has no room for it. */
+  /** The cluster's outline. Undefined if a layout that is reduced to a focus has no room for it. */
   readonly edge?: Rect | undefined
   /** The machine that the terminal runs on. Undefined if that is the user's own computer. */
   readonly terminalHost?: string | undefined
@@ -90,7 +90,7 @@ export interface StageLayout
   readonly entranceBottom: number
   /** The number of rows that a worker's components take. 0 if the cards are too small for them. */
   readonly workerComponentRows: number
-  /** As in `StageInput`. A real cluster's workers show no components, unless they are masters too. */
+  /** The visible components of each master of a real cluster. Undefined in the simulator. */
   readonly components?: StageInput['components']
   readonly workerMasters?: StageInput['workerMasters']
   /** The height of a master's card above its pods, before magnification. */
@@ -109,19 +109,19 @@ export interface StageLayout
   readonly hasWaitingReason: boolean
   readonly hasDisks: boolean
   readonly density: Density
-  /** The tinted part of the cluster's shape, and the room for its name. */
+  /** The control plane's tinted area inside the cluster's outline, and the room for its label. */
   readonly control: Rect
   readonly controlLabel: Rect
-  /** The room for the words “You want”. Undefined unless tiles have the left column. */
+  /** The room for “You want”, the heading of the tile layout's workload column. Undefined without that column. */
   readonly wantsLabel?: Rect | undefined
   /** The room for the cluster's name or a note on its traffic. Undefined if there is none. */
   readonly trafficLabel?: Rect | undefined
-  /** The y coordinate of the middle of the gap in which a decision's label stands. */
+  /** The y coordinate of the middle of the gap above the workers, where a control plane decision is labeled. */
   readonly laneY?: number
   readonly workersTop: number
   readonly workerGrid: WorkerGrid
   /** The top edge of the horizontal channel that carries wires to the Services. */
   readonly channelTop: number
-  /** The bottom edge of that channel. */
+  /** The bottom edge of the wire channel, which is where the Services begin. */
   readonly trafficTop: number
 }

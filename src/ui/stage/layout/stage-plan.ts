@@ -15,10 +15,10 @@ import { columnWidthOf, placeStrip } from './workload-cards'
 interface Detail {
   readonly density: Density
   readonly cardWidthMin: number
-  /** The least height of a worker's pods. */
+  /** The minimum height of the pod area on a worker's card. */
   readonly bodyHeight: number
   readonly hasMasterNames: boolean
-  /** False if a worker has no line for its components. Its status then stands in its foot. */
+  /** False if a worker's card has no row for components such as the kubelet. Its status is then in its footer. */
   readonly hasComponents: boolean
 }
 
@@ -39,8 +39,8 @@ const TIGHT: Detail = { ...ROOMY, density: 'tight', bodyHeight: 74 }
 const NARROW = { cardWidthMin: CARD_WIDTH_MIN }
 const DOTS: Detail = { ...TIGHT, hasMasterNames: false }
 /**
- * A small cluster gets the first of these that fits. It loses empty space, then the workers'
- * components, which a narrow card hides, then the masters' components, and then the pods' tiles.
+ * The levels of detail. A small cluster gets the first that fits. They drop empty space, then the workers' components
+ * (which a narrow card hides), then the names of the masters' components, and then the large pod tiles.
  */
 const DETAILS: readonly Detail[] = [
   ROOMY,
@@ -52,7 +52,7 @@ const DETAILS: readonly Detail[] = [
   { ...DOTS, ...NARROW, bodyHeight: heightOfLines(2) },
   { ...DOTS, ...NARROW, bodyHeight: heightOfLines(1) },
 ]
-/** A large cluster is scaled to fit. If that makes it an overview, its cards are for zooming in. */
+/** The detail levels of a large cluster, which is scaled to fit. `OVERVIEW` has larger cards, seen after zooming in. */
 const LARGE: Detail = { ...TIGHT, bodyHeight: heightOfLines(2), hasComponents: false }
 const OVERVIEW: Detail = { ...LARGE, cardWidthMin: 232, bodyHeight: heightOfLines(3) }
 
@@ -61,18 +61,18 @@ export const SMALL_WORKERS_MAX = 12
 /** A viewport larger than the comfortable size enlarges the stage, by one of these factors. */
 const SCALES = [1.5, 1.4, 1.3, 1.2, 1.1, 1]
 const COMFORT = { width: 900, height: 510 }
-/** Below this scale, the stage is an overview. */
+/** Below this scale, text is unreadable, so the stage is painted as an overview canvas instead of cards. */
 const READABLE_SCALE = 0.7
-/** More workers are an overview unless their cards fit at nearly full size. */
+/** More workers than this are painted as an overview canvas, unless their cards fit at nearly full size. */
 const MANY_WORKERS = 24
 const MANY_CARDS_SCALE = 0.9
-/** In an overview, all cards except workers get the first scale that stays within the share of the height. */
+/** In the overview, the cards other than workers get the first scale that keeps them within this share of height. */
 const MAGNIFIED_SCALES = [0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2]
 const MAGNIFIED_SHARE_MAX = 0.4
 /** The height that the overview needs for a worker's name. */
 const OVERVIEW_HEAD = 44
 const SCALE_STEP = 1 / 512
-/** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
+/** Workers are grouped by zone only if the stage then keeps this fraction of the scale that it has ungrouped. */
 const LANES_MIN_SCALE_RATIO = 0.75
 
 /** `scaleMax` limits how much a large viewport enlarges the stage. */
@@ -136,7 +136,7 @@ function widestPlan(input: StageInput, choice: Choice, lanes: WorkerShape['lanes
   return { ...choice, workers: fitting ?? shapes.at(-1)! }
 }
 
-/** Returns the row of the machines, which lies right of the left column if the stage has one. */
+/** Returns the horizontal range for the machines' cards, right of the column of workload cards if there is one. */
 export function rowOf(input: StageInput, plan: Choice, y = 0): RowGeometry {
   const { scale, magnification: m, density } = plan
   const width = input.width / scale

@@ -1,4 +1,4 @@
-// Describes the machines of one role in a layout that is reduced to a focus.
+// Describes a tier, the machines of one role, in a layout that shows only a focus such as a lesson step's objects.
 
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
@@ -11,16 +11,16 @@ export type TierRole = 'master' | 'etcd' | 'worker'
 export interface Tier {
   readonly role: TierRole
   readonly ids: readonly string[]
-  /** The machines that are in focus or have a fault. They are never folded. */
+  /** The machines that are in focus or have a fault. They aren't collapsed with the healthy ones. */
   readonly marked: readonly string[]
-  /** Which machines get a card, unless the tier has nothing to show and is folded. */
+  /** Which machines get a card: all, only those in `marked`, or none. None does if the tier has nothing to show. */
   readonly form: 'all' | 'marked' | 'none'
   readonly components: readonly ComponentId[]
-  /** The components that are in focus or stopped. */
+  /** The components that are in focus or stopped, which stay when the cards drop the others to save room. */
   readonly kept: readonly ComponentId[]
-  /** The same under a focus, and otherwise empty. If there are any, states are written out. */
+  /** Equal to `kept` if anything is in focus, else empty. Unless it is empty, cards show component states as text. */
   readonly named: readonly ComponentId[]
-  /** The lines for a machine's taints, labels, size and operating system. */
+  /** The number of text lines for a machine's taints, labels, size and operating system. */
   readonly traitLines: number
   readonly hasPods: boolean
 }
@@ -31,6 +31,6 @@ export interface PlacedTier extends Tier {
   readonly pitch: number
   /** The machines without a card. */
   readonly folded: readonly string[]
-  /** The line that stands for them. Undefined if there are none, or there is no room. */
+  /** The bar that replaces the machines without a card, such as "3 workers, healthy". Undefined if there is none. */
   readonly line: Rect | undefined
 }

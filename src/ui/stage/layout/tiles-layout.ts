@@ -1,4 +1,4 @@
-// Lays out Machines as tiles: large pods, with what you want at the left and the Services below.
+// The tile layout of the Machines view: large pods on the workers, workload cards at the left and Services below.
 
 import { placeControlPlane } from './control-plane'
 import { edgeRect } from './edge'

@@ -1,4 +1,5 @@
-// Lays out the top of the stage: the cards outside the cluster, and the API's edge port on its edge.
+// Lays out the top of the stage: the cards outside the cluster, such as "You" (the user's computer), and the edge port,
+// which is the opening in the cluster's outline through which API requests enter.
 
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
@@ -21,29 +22,29 @@ interface Input extends Pick<TrafficInput, 'hasEdge' | 'isBare' | 'hasSlider'> {
   readonly balancers: readonly string[]
   readonly hasProvider?: boolean
   readonly hasTopVisitors?: boolean
-  /** Defined for a real cluster, whose control plane's card takes the load balancers' place. */
+  /** Defined only for a real cluster, where one card for the control plane replaces the API's load balancers. */
   readonly components?: object | undefined
 }
 
 export interface TopRow {
-  /** The cards of You and of the API's load balancers. */
+  /** The cards of the user's computer ("You") and of the API's load balancers. */
   readonly machines: ReadonlyMap<string, Rect>
   /**
-   * Where requests to the API enter: the first load balancer, a real cluster's control plane, or a
-   * plain edge port. Undefined if the wires to the masters begin at You.
+   * The card on the cluster's outline where API requests enter: the first load balancer, a real cluster's control
+   * plane, or the label "API address". Undefined if the wires to the masters begin at the user's computer.
    */
   readonly apiEndpoint: Rect | undefined
-  /** The wire from You to `apiEndpoint`. Empty if either is absent. */
+  /** The wire from the user's computer to `apiEndpoint`. Empty if either is absent. */
   readonly clientWire: readonly Point[]
   readonly provider: Rect | undefined
-  /** Undefined unless Visitors stand in this row. */
+  /** The Visitors card. Undefined unless it is in the top row. */
   readonly visitors: Rect | undefined
-  /** The y coordinate of the cluster's edge. */
+  /** The y coordinate of the top of the cluster's outline. */
   readonly insideTop: number
   readonly bottom: number
 }
 
-/** The top left corner holds the switch between the views, which the stage doesn't draw. */
+/** The width left free in the top left corner for the Machines/App switch, which is drawn over the stage. */
 const SWITCH_WIDTH = 186
 const CLIENT_WIDTH = { min: 62, max: 118 }
 const PROVIDER_WIDTH = { min: 92, max: 300 }
@@ -52,7 +53,7 @@ const BALANCER_WIDTH = { min: 156, max: 250 }
 const WITH_SLIDER_WIDTH = 400
 const PLANE_NAME_WIDTH = 96
 const PLAIN_DOOR_WIDTH = 92
-/** The length of the wire from You to the edge port, if the row has room. */
+/** The length of the wire from the user's computer to the API endpoint's card, if the row has room. */
 const WIRE_LENGTH = 130
 /** A wire needs this much room to turn. */
 const TURN = 12
@@ -68,7 +69,7 @@ export function placeTopRow(input: Input, row: RowGeometry): TopRow {
   const [apiEndpoint] = edgePorts
   const [client] = input.clients
 
-  // The cards at the right end leave room for You and, if they are level with it, for the edge port.
+  // The cards at the right end leave room for the "You" card, and for the API endpoint's card if it is in their row.
   const edgePortsEnd = input.hasEdge
     ? 0
     : Math.max(0, ...edgePorts.map(({ x, width }) => x + width))
@@ -109,7 +110,7 @@ export function placeTopRow(input: Input, row: RowGeometry): TopRow {
   }
 }
 
-/** The edge ports are centered above the masters, unless the visitors' edge port needs that room. */
+/** Places the API endpoint cards on the cluster's outline, centered above the masters if the row has room. */
 function placeEdgePorts(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 'height'>): Rect[] {
   const { balancers, clients, components, hasEdge, hasProvider, hasTopVisitors } = input
   const count = Math.max(balancers.length, Number(!!(components || (hasEdge && clients[0]))))
@@ -133,7 +134,7 @@ function placeEdgePorts(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 
   }))
 }
 
-/** Routes the wire from You to the edge port. It stays left of `end`, where the other cards begin. */
+/** Routes the wire from the "You" card to the API endpoint's card. It stays left of `end`, where other cards begin. */
 function routeToEdgePort(you: Rect, edgePort: Rect, end: number): readonly Point[] {
   const start = { x: you.x + you.width, y: centre(you).y }
   if (edgePort.y === you.y) return [start, centre(edgePort)]

@@ -1,5 +1,5 @@
-// Routes the wires that carry requests in the machines arrangement. They run only through gaps: the
-// gutters beside the pods, the channel below the workers, and between the cards of the traffic plane.
+// Routes the wires that carry requests in the Machines view. They run only through gaps: the gutters beside the pods,
+// the channel below the workers, and between the cards of the traffic plane (Services, Ingresses and Visitors).
 import { centre, type Point, type Rect } from '../../base/rect'
 import type { StageEdge } from '../surface/surface-geometry'
 import { CELL_GAP } from './cell-grid'
@@ -8,10 +8,10 @@ import { curveBetween } from './polyline'
 import { CARD_PADDING, FOOT_LINE, GAP, MARGIN, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
-/** A card of the traffic plane, or a machine's card, or a cell on a machine's card. */
+/** One end of a wire: a traffic card such as a Service's, a machine's card, or a pod's cell on a machine's card. */
 export interface WireEnd {
   readonly rect: Rect
-  /** The machine's card, which is `rect` for the machine itself. Undefined in the traffic plane. */
+  /** The card of the machine that this end is on, or is. Undefined for a traffic card, such as a Service's. */
   readonly machine?: Rect
   /** True if there are disks below the machine's card. */
   readonly hasDisks?: boolean
@@ -19,7 +19,7 @@ export interface WireEnd {
   readonly podsBottom?: number
 }
 
-/** Wires with the same index share their tracks, and so form one trunk. */
+/** Which of `count` parallel tracks a wire takes through a gap. Wires with the same index merge into one line. */
 export interface WireTrack {
   readonly index: number
   readonly count: number
@@ -82,7 +82,7 @@ function curvedWire(
   return [...curveBetween(start, down.pop()!), ...down.reverse()]
 }
 
-/** A caption stands in the channel below its pod, or right of its card. */
+/** Returns where a failure's caption begins at a wire's end: below the workers, or right of a traffic card. */
 function captionStart(layout: StageLayout, { rect, machine }: WireEnd): Point {
   if (machine)
     return { x: centre(rect).x + CAPTION_OFFSET, y: layout.channelTop + CAPTION_OFFSET + 1 }
@@ -98,7 +98,7 @@ type GutterSide = 'left' | 'right'
 
 interface WireRun {
   readonly track: WireTrack
-  /** The y coordinate at which the run ends. */
+  /** The y coordinate at which this part of the wire ends. */
   readonly level: number
 }
 
@@ -159,7 +159,7 @@ function gapLevel(layout: StageLayout, card: Rect, sign: number, track: WireTrac
   return y + sign * (height / 2 + gap * (0.2 + 0.6 * across(track)))
 }
 
-/** Routes from a point of the traffic plane upward, through the gaps between its cards. */
+/** Routes a wire upward from a point among the Service and Ingress cards, through the gaps between them. */
 function climb(layout: StageLayout, start: Point, { track, level }: WireRun): Point[] {
   const points = [start]
   let { x } = start
@@ -175,7 +175,7 @@ function climb(layout: StageLayout, start: Point, { track, level }: WireRun): Po
   return [...points, { x, y: level }]
 }
 
-/** Climbs from a card's top at `x`. From outside the edge, it first passes the card's edge port. */
+/** Routes a wire upward from a card's top at `x`. From a card outside the cluster, it enters at an edge port. */
 function climbFrom(layout: StageLayout, card: Rect, x: number, run: WireRun): Point[] {
   if (!isOutside(layout, card)) return climb(layout, { x, y: card.y }, run)
   const edgePort = edgePortOf(layout, card)
@@ -188,7 +188,7 @@ function climbFrom(layout: StageLayout, card: Rect, x: number, run: WireRun): Po
 /** The width at each end of a card where no wire attaches, because of its round corners. */
 const CORNER = 20
 
-/** Routes between two cards of the traffic plane. */
+/** Routes a wire between two traffic cards, such as from an Ingress to a Service. */
 function planeWire(
   layout: StageLayout,
   [from, to]: readonly [Rect, Rect],

@@ -28,7 +28,7 @@ export function downWire(from: Rect, to: Rect, row: number): readonly Point[] {
   ]
 }
 
-/** Routes a wire from the API's edge port to a master. Wires to hosted masters start below their curtain. */
+/** Routes a wire from the API endpoint's card to a master. For hosted masters, it starts below their shared card. */
 export function entranceWire(layout: StageLayout, edgePort: Rect, master: Rect): readonly Point[] {
   const { curtain, magnification, density } = layout
   const gap = SPACING[density].wireRow * magnification

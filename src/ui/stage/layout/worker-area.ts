@@ -21,7 +21,7 @@ export interface WorkerShape {
   readonly columns: number
   readonly rows: number
   readonly lanes: readonly (readonly [zone: string, workers: readonly string[]])[]
-  /** True for the only worker of a course's cluster, whose card must hold all pods. */
+  /** True if the cluster has a single worker and no API load balancer. That worker's card may be twice as wide. */
   readonly isWide?: boolean
 }
 
@@ -44,7 +44,7 @@ export function zoneLanes(
 
 const paddingOf = ({ lanes }: WorkerShape): number => (lanes.length > 1 ? LANE_PADDING : 0)
 
-/** Returns the width of a worker's card, if the workers share a span. */
+/** Returns the width of a worker's card when the grid of workers has the range from `left` to `right`. */
 export function workerWidthAt(shape: WorkerShape, { left, right }: Span): number {
   const gaps = rowWidth(shape.lanes.length, rowWidth(shape.columns, 0) + 2 * paddingOf(shape))
   const widthMax = shape.isWide ? WIDE_CARD_WIDTH_MAX : CARD_WIDTH_MAX

@@ -1,25 +1,25 @@
-// Places the cards of what the user wants, and the waiting area for pods without a node: in a
-// column left of the workers or, on a phone and under a focus, in a strip above them.
+// Places the workload cards and the waiting area, which shows the pods without a node. They go in a column left of the
+// workers or, on a phone and in a layout that is reduced to a focus, in a strip above them.
 
 import type { Rect } from '../../base/rect'
 import type { RowGeometry } from './sizes'
 import { clamp, heightOfLines, PHONE_WIDTH } from './sizes'
 
-/** What the layout needs of a workload or another object. It changes less often than its counts. */
+/** What the layout needs to know about a workload or another object. It omits replica counts, which change often. */
 export interface ChainOutline {
   /** The subject id of the object. */
   readonly id: string
   /** The text that the overview paints in place of the card. */
   readonly label: string
-  /** The width of its name or kind, whichever is longer. */
+  /** The width of the object's name or kind, whichever is longer. */
   readonly textWidth: number
-  /** True if its card has cubes, an autoscaler or owned objects, and so can use more room. */
+  /** True if the object is a CronJob, has replicas or owns other objects, so that its card can use more room. */
   readonly hasBody: boolean
-  /** Cards of a lower rank move into the menu first. Those of rank 0 only fill spare room. */
+  /** The card's priority. Lower ranks move into the overflow menu first, and rank 0 only fills spare room. */
   readonly rank: number
-  /** True if the object is changing or has a problem. It then moves into the menu last. */
+  /** True if the object is changing, has a problem or is autoscaled. Its card moves into the overflow menu last. */
   readonly isActive: boolean
-  /** True if the user has just changed the workload. It then keeps its card. */
+  /** True if this is the workload that the user changed last. Its card gets the highest priority. */
   readonly isActedOn?: boolean
 }
 
@@ -38,13 +38,13 @@ export interface WorkloadCards {
   readonly waiting: Rect
 }
 
-/** The rank of a workload whose pods last. */
+/** The card priority of a long-running workload, such as a Deployment. Jobs and other objects rank lower. */
 export const WORKLOAD_RANK = 3
 /** The id of the button that lists the objects without a card. */
 export const MORE_BUTTON = 'more-workloads'
-/** The heights from which a card has each of its forms. */
+/** The minimum height of each form of a workload card, from the most to the least detailed. */
 export const CARD_HEIGHTS = { full: 136, stacked: 90, twoLines: 36, line: 24 }
-/** A card of two lines has − and + from this width. */
+/** From this width, a two-line workload card has the − and + buttons that scale the workload. */
 export const WIDE_CARD = 300
 export const HEADING_LINE = 22
 
@@ -66,7 +66,7 @@ export function columnWidthOf(chains: readonly ChainOutline[], stageWidth: numbe
   return clamp(wanted, { min, max })
 }
 
-/** Returns the candidates for a card, with those first that must not move into the menu. */
+/** Returns the objects that may get a card, sorted by priority, with the highest first. */
 function byUrgency(chains: readonly ChainOutline[]): readonly ChainOutline[] {
   const urgency = ({ isActedOn, isActive, rank }: ChainOutline) =>
     rank === 0 ? 0 : rank + (isActedOn ? 8 : isActive ? 4 : 0)
@@ -76,7 +76,7 @@ function byUrgency(chains: readonly ChainOutline[]): readonly ChainOutline[] {
     .slice(0, CARDS_MAX)
 }
 
-/** Returns the most urgent chains whose sizes add up to at most `room`, with the workloads first. */
+/** Returns the highest-priority objects whose card sizes add up to at most `room`, with the workloads first. */
 function takeFitting(
   chains: readonly ChainOutline[],
   room: number,
@@ -126,18 +126,18 @@ export function placeColumn(chains: readonly ChainOutline[], area: Rect, m: numb
   }
 }
 
-/** What a card in the strip has beside its text: all of its body, a few cubes, or only padding. */
+/** The widths to try beside a card's name in the strip: for all its content, a few replica icons, or only padding. */
 const BESIDE_TEXT = [260, 90, TEXT_PADDING]
 const WAITING_WIDTH_MIN = 96
-/** The width of a waiting area with a reason, and the height of one that has its own line. */
+/** The width that the waiting area needs to show why a pod is Pending, and its height on a line of its own. */
 const REASON = { width: 520, height: 30 }
-/** The room for a heartbeat's line between two cards. */
+/** The gap between two workload cards, through which a worker's heartbeat line can pass. */
 export const STRIP_GAP = 12
 
 interface StripInput {
   readonly chains?: readonly ChainOutline[] | undefined
   readonly hasWaitingReason?: boolean
-  /** True if the cards get a second line before they lose their buttons. */
+  /** True to wrap the cards onto a second line before making them too narrow for their buttons. */
   readonly hasFullChains?: boolean
 }
 

@@ -183,9 +183,7 @@ export class OverviewRenderer {
   }
 }
 
-/**
- * Returns whether the canvas was painted with the scene's current layout and the current palette.
- */
+/** Returns whether the canvas was painted with the scene's current layout and the current palette. */
 function isCurrent(overview: OverviewCanvas, { scene, palette }: OverviewInput): boolean {
   return overview.scene?.layout === scene.layout && overview.palette === palette
 }

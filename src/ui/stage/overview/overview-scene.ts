@@ -35,7 +35,7 @@ export interface OverviewScene {
   readonly progress: {
     readonly [id: string]: { readonly name: string; readonly count: string; readonly hue: number }
   }
-  /** The number of chains that the workload row has no room for. */
+  /** The number of workloads and other objects whose cards don't fit on the stage. */
   readonly hiddenChains: number
   readonly disks: PlacedDisks
   /** The text of the waiting area while no pod is pending. */

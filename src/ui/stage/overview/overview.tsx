@@ -162,7 +162,7 @@ function Outline({ name, rect }: { readonly name: keyof typeof MARK_GAPS; readon
   return <div className="placed stage-mark overview-mark" data-mark={name} style={style} />
 }
 
-/** Outlines what kubectl has printed. It is one path, because there may be thousands of pods. */
+/** Outlines the objects that kubectl has listed. It uses one SVG path, because there may be thousands of pods. */
 function ListedOutlines({ scene }: { readonly scene: OverviewScene }) {
   const listed = usePointedAt((state) => state.listed)
   const { x, y, zoom } = useViewport()

@@ -51,7 +51,7 @@ export function paintCells(
   ctx.globalAlpha = 1
 }
 
-/** Returns a key that pods of the same look share. */
+/** Returns a key that is equal for pods that are painted alike. */
 function lookOf({ view, hue, revision, matchesFilter }: StagePod): string | number {
   const isOld = revision?.latest === false
   const look = view.state === 'ready' && !isOld ? hue : `${lookNameOf(view)} ${hue} ${isOld}`

@@ -220,7 +220,7 @@ function paintChips(target: PaintTarget, scene: OverviewScene): void {
   }
 }
 
-/** Paints the disks, after it has cleared those of the previous paint. A problem gets a solid fill. */
+/** Erases the `previous` disks and paints the current ones. A disk with a problem is filled amber or red. */
 export function paintDisks(
   target: PaintTarget,
   scene: OverviewScene,
@@ -281,7 +281,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
   }
 }
 
-/** Returns a pod's name and its visibly shortened forms, after its revision during a rollout. */
+/** Returns a pod's possible labels, from its full name to ever shorter ones. A rollout prefixes the revision. */
 function namesOf({ pod, revision }: StagePod): readonly string[] {
   const { head, tail } = nameParts(pod)
   const cut = Array.from(head, (_, n) => `${head.slice(0, head.length - n)}…${tail.slice(1)}`)

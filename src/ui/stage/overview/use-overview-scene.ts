@@ -18,7 +18,6 @@ import type { WorkloadChain } from '../workloads/workload-chains'
 import { machineSummaries } from './machine-summaries'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
-/** Returns the current scene for the overview. */
 export function useOverviewScene(): OverviewScene {
   const session = useSession()
   const { views, model, layout } = useStageContext()
@@ -82,7 +81,7 @@ export function useOverviewScene(): OverviewScene {
   ])
 }
 
-/** A ReplicaSet has no name of its own on the stage, so it gets kubectl's short name for its kind. */
+/** Returns the name, count and hue of each workload card. A ReplicaSet is named by its revision, or else `rs`. */
 function progressOf(
   chains: readonly WorkloadChain[],
   { chips }: StageLayout,

@@ -5,7 +5,7 @@ import type { Session } from '../../session/owners/session'
 import { stageView } from '../../session/view/direction-state'
 import { notify } from '../../session/view/ui-state'
 
-/** The entries of the palette and the menu that export the stage. Their code loads on first use. */
+/** The entries of the command palette and the menu that export the stage. Their code loads on first use. */
 export function pictureActions(session: Session) {
   const { page } = session
   const showsApp = stageView(page) === 'app'

@@ -10,7 +10,7 @@ import { captureWithCloseUp } from './with-close-up'
 /** The limits of a picture in pixels. Safari on iOS allows no canvas with a larger area. */
 const AREA_MAX = 4096 * 4096
 const SIDE_MAX = 16_000
-/** The library copies the computed style of each element, which blocks the page meanwhile. */
+/** The most DOM elements in a picture. `domToCanvas` blocks the page while it copies each one's computed style. */
 const ELEMENTS_MAX = 6000
 /** A resize takes a frame each to be observed, rendered, measured and painted. */
 const FRAMES_MIN = 4

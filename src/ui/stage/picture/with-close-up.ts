@@ -3,7 +3,7 @@ import { PICTURE_RATIO } from './picture-state'
 
 type Capture = (element: HTMLElement) => Promise<HTMLCanvasElement>
 
-/** Captures a surface and its open close-up, if any, and joins them with the cone. */
+/** Captures the stage and any open close-up in one canvas, with the cone that links the close-up to its card. */
 export async function captureWithCloseUp(
   surface: HTMLElement,
   capture: Capture,
@@ -16,7 +16,7 @@ export async function captureWithCloseUp(
   const { fill, zIndex } = getComputedStyle(band.querySelector('.close-up-cone')!)
   const width = Math.max(view.width, closeUp.width)
   const upper = band.dataset.side === 'above' ? closeUp : view
-  /** Converts a rectangle inside one of the two parts from the screen to the picture. */
+  /** Converts a rectangle inside the stage or the close-up from screen coordinates to those of the picture. */
   const place = (part: DOMRect, rect = part) => {
     const [x, y] = [(width - part.width) / 2, part === upper ? 0 : upper.height]
     return new DOMRect(x + rect.x - part.x, y + rect.y - part.y, rect.width, rect.height)

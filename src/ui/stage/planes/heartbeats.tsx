@@ -17,7 +17,7 @@ import { roundedPath } from '../layout/polyline'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
 import { useStageContext } from '../stage-context'
 
-/** Undefined for a real cluster, and while the page hides explanations. */
+/** Derives whether heartbeats are stored and which are overdue. Undefined for a real cluster or hidden explanations. */
 const heartbeatFactsOf = perSession(({ page, lab }) =>
   derive<HeartbeatFacts | undefined>([lab, spoilersStore(page)], () => {
     const state = lab.get()
@@ -41,9 +41,9 @@ export function HeartbeatLines() {
   const { model, layout } = useStageContext()
   if (spoilersStore.use(hidesExplanations) || model.workers.length > SMALL_WORKERS_MAX) return null
   if (model.workerMasters) return null
-  // On a phone, the workloads' cards stand in their way.
+  // On a phone, the workload cards lie where the heartbeat lines would run.
   if (!layout.tiers && !layout.rows && !layout.wantsLabel) return null
-  // Under a focus, the lines belong to the kubelets, and need the masters' cards to end at.
+  // A layout that is reduced to a focus has the lines only if it highlights the kubelets and shows the masters.
   const hasKubelets = layout.tiers?.some(({ named }) => named.includes('kubelet'))
   if (layout.tiers && !(hasKubelets && model.masters.length > 0)) return null
   return (

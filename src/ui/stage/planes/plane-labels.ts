@@ -7,10 +7,10 @@ import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teac
 
 export interface PlaneLabel {
   readonly name: string
-  /** Undefined while the page hides explanations, because lessons ask about what it states. */
+  /** Such as "2 of 3 · one more stops it". Undefined while the page hides explanations, as lessons ask about it. */
   readonly note?: string
   readonly isDown?: boolean
-  /** Whether the plane works, but a member is missing. */
+  /** True if the control plane works, but a master or an etcd member is down. */
   readonly isAtRisk?: boolean
 }
 
@@ -22,7 +22,7 @@ export interface PlaneLabels {
 
 export const NO_QUORUM = 'No quorum'
 
-/** The control plane's label reports its margin, and the loss of etcd's quorum. */
+/** Derives the control plane's label, which shows how many more failures would stop it, or that etcd has no quorum. */
 export const planeLabelsOf = perSession(({ page, lab, api }) =>
   derive<PlaneLabels>([lab, api, spoilersStore(page)], () => {
     const name = 'Control plane'
@@ -41,7 +41,7 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
             note: `etcd: ${quorum.alive} of ${quorum.members}, needs ${quorum.needed}`,
             isDown: true,
           }
-    // Beside failing visits, a note that all traffic flows would seem to be false.
+    // While visitors' requests fail, the note that traffic doesn't need the masters would look false, so omit it.
     const isFailing = state?.traffic?.some(({ ended }) => ended.failed > 0)
     if (!control.isDown || (isFailing && !isOutdated)) return { control }
     const trafficNote = isOutdated

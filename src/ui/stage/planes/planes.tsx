@@ -7,10 +7,10 @@ import { NO_QUORUM, planeLabelsOf } from './plane-labels'
 
 /** A label of this height has its note below its name. */
 const TWO_LINES_HEIGHT = 32
-/** A label of this height keeps the plane's name above “No quorum”. */
+/** From this height, the label shows “Control plane” above “No quorum”. */
 const THREE_LINES_HEIGHT = 72
 
-/** The cluster's shape, the control plane's tinted part of it, and their names. */
+/** Draws the cluster's outline, the control plane's tinted area inside it, and their labels. */
 export function Planes() {
   const { layout } = useStageContext()
   const { control, trafficNote } = useValue(planeLabelsOf(useSession()))

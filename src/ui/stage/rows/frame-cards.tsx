@@ -1,4 +1,4 @@
-// The frames of the rows, and the veils over the rows that aren't in focus.
+// Draws the namespace frames of the row layout, and dims the workload rows that aren't in focus.
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { formatCount } from '../../base/words'
 import { type Focus, focusOf } from '../../kinds/cluster/focus'
@@ -57,7 +57,7 @@ function isRowInFocus({ id, namespace, cards }: StageRow, focus: Focus): boolean
   )
 }
 
-/** A card's key is a Service's, or the API path of an Ingress or Gateway. */
+/** Converts a card's key (a Service key, or an Ingress or Gateway path) to an id such as `Service default/web`. */
 function objectIdOfCard(key: string): string {
   if (!key.startsWith('/')) return `Service ${key}`
   const [namespace, resource, name] = key.split('/').slice(-3)

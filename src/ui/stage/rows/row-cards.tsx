@@ -1,4 +1,4 @@
-// The left column of the rows: what the user wants.
+// The left column of the row layout, with a card for each workload's desired state.
 
 import './rows.css'
 import { Suspense } from 'react'
@@ -44,7 +44,7 @@ export function RowCards() {
 
 const OUTLINE_PADDING = 20
 
-/** The label of a workload that is yet to be created, was deleted or is the system's, and of bare pods. */
+/** A name-only card for a row without a workload's card: a planned, deleted or system workload, or bare pods. */
 function Outline({ row: { kind, name }, rect }: { readonly row: PlacedRow; readonly rect: Rect }) {
   const forms = [name, name.replace(/-controller$/, '')]
   return (

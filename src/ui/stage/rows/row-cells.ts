@@ -20,7 +20,7 @@ const DISK_WIDTH = 24
 /** The widths of a cell with only a cube, and with all its text. */
 const CELL_WIDTH = { min: 20, max: 240 }
 
-/** Undefined unless the location is a worker. */
+/** Returns the area where a workload's row crosses a worker's column. Undefined if `location` isn't a worker. */
 function crossing(layout: StageLayout, { label }: PlacedRow, location: string): Rect | undefined {
   const card = layout.machines.get(location)
   if (card?.y !== layout.workersTop) return undefined
@@ -30,7 +30,7 @@ function crossing(layout: StageLayout, { label }: PlacedRow, location: string): 
 const hasClaim = ({ pod }: StagePod) =>
   pod.spec.volumes?.some((one) => one.persistentVolumeClaim ?? one.ephemeral)
 
-/** Remembers the pods' places, so that none moves when its neighbor goes. */
+/** Places the pods in the rows. It remembers their slots, so that no pod moves when its neighbor is deleted. */
 export class RowCells {
   #slots = new Map<string, Slots>()
 
@@ -43,7 +43,7 @@ export class RowCells {
     return [...groupBy(all, ({ pod }) => rowOf(pod))].flatMap(([id, pods]) => {
       const row = shown.get(id)
       if (!row) return []
-      // If a worker fails, the others share its pods.
+      // Reserve room for the pods that each worker would have if one of the workers failed.
       const others = Math.max(1, layout.workerGrid.lefts.length - 1)
       const wanted = row.replicas ?? 1
       const reserved = Math.max(Math.min(2, wanted), Math.ceil(wanted / others))
@@ -55,7 +55,7 @@ export class RowCells {
         const slots = before.get(id + location) ?? new Slots()
         this.#slots.set(id + location, slots)
         const rest = { ...area, x: area.x + diskRoom, width: area.width - diskRoom }
-        // A lone pod's name comes before the room for a neighbor.
+        // A worker's only pod gets the full width for its name, instead of leaving room for a second pod.
         const isLone = own.length === 1 && wanted <= others + 1
         return fill(rest, own, { slots, reserved: isLone ? 1 : reserved, id })
       })
@@ -66,7 +66,7 @@ export class RowCells {
   }
 }
 
-/** A stack of several owners has the same id in every row, so the row's id is added. */
+/** Creates a cell. A stack (pods shown as a count) can have the same id in several rows, so the row's id is added. */
 function cellOf(item: CellItem, rect: Rect, row: string): Cell {
   return {
     ...item,
@@ -77,7 +77,7 @@ function cellOf(item: CellItem, rect: Rect, row: string): Cell {
   }
 }
 
-/** The pods of one crossing get their names, or only cubes, or a count. */
+/** Places one workload's pods on one worker: with their names, as bare cube icons or as a count, as room allows. */
 function fill(
   area: Rect,
   pods: readonly StagePod[],

@@ -11,13 +11,13 @@ export const [ROWS_ABOVE, ROWS_BELOW] = ['rows-above', 'rows-below']
 
 export const foldButtonId = (namespace: string): string => `fold:${namespace}`
 
-/** Returns the namespace in whose heading an object stands. Undefined for other kinds. */
+/** Returns the namespace whose frame heading shows a Namespace, ResourceQuota or LimitRange. Otherwise undefined. */
 export function headingOf({ kind, key, name }: Chip): string | undefined {
   if (kind === 'Namespace') return name
   return kind === 'ResourceQuota' || kind === 'LimitRange' ? splitKey(key).namespace : undefined
 }
 
-/** Returns the chain of each object, by the id that its row would have. */
+/** Returns each object with its autoscaler and owned objects, keyed by row id, such as `Deployment default/web`. */
 export function chainsByRow(chains: readonly WorkloadChain[]): ReadonlyMap<string, WorkloadChain> {
   const all = chains.flatMap((chain) => [
     chain,

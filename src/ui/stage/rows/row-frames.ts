@@ -3,7 +3,7 @@
 import { groupBy } from '#engine/std/group-by'
 import { isProxyNamespace, type StageRow } from './row'
 
-/** Up to this many frames are never folded, and an empty one has room for its first row. */
+/** Up to this many namespace frames are never collapsed, and an empty frame then keeps room for one row. */
 const FEW_FRAMES_MAX = 3
 /** More rows and headings than this don't fit on a laptop. */
 const UNFOLDED_LINES_MAX = 16
@@ -15,7 +15,7 @@ export interface Framing {
   readonly isOpen: { readonly [namespace: string]: boolean | undefined }
 }
 
-/** The rows without a frame come first. Rows of several namespaces always get frames. */
+/** Groups the rows into namespace frames, after the rows without one. Several namespaces always get frames. */
 export function frameRows(
   rows: readonly StageRow[],
   { namespaces, isOpen }: Framing,

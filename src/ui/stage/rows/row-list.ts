@@ -1,4 +1,4 @@
-// Lists the rows of an app, from its main entrance along its calls.
+// Lists an app's workload rows in order: first the workload that visitors reach, and then those that it calls.
 
 import type { Service } from '#engine/api/generated/core-v1'
 import { keyOf, splitKey } from '#engine/api/object'
@@ -20,7 +20,7 @@ import { frameRows } from './row-frames'
 import { rowScrollStore } from './row-view'
 
 export interface AppOutline {
-  /** The ids of the workloads, and of those that can soon be gone. */
+  /** The ids of all workloads, and of the short-lived ones among them, such as Jobs and bare pods. */
   readonly workloads: readonly string[]
   readonly transient: readonly string[]
   readonly services: readonly { readonly key: string; readonly isExposed: boolean }[]
@@ -28,7 +28,7 @@ export interface AppOutline {
   readonly entries: readonly string[]
   /** From each Service's id to the workloads that it selects. */
   readonly selections: readonly Pair[]
-  /** All ways of requests, by the graph's ids. */
+  /** Pairs of ids along which requests flow: from a Service to its workloads, and from a caller to what it calls. */
   readonly links: readonly Pair[]
   readonly autoscaled: readonly string[]
   /** True if each Ingress and Gateway belongs in the frame of its namespace. */
@@ -36,7 +36,7 @@ export interface AppOutline {
   readonly replicas: { readonly [id: string]: number | undefined }
 }
 
-/** Outweighs any score of a name. */
+/** The sort score for being exposed or having no caller. It outweighs any score for a front-end-like Service name. */
 const EXPOSED_SCORE = 100
 const PATH_NAMESPACE = /^\/.*\/namespaces\/([^/]+)\//
 const serviceId = (key: string) => `Service ${key}`
@@ -87,7 +87,7 @@ export function listRows(app: AppOutline): readonly StageRow[] {
   const entryRows = [...groupBy(entries, namespaceOf)].map(
     ([namespace, cards]): StageRow => ({ id: cards[0]!, kind: '', namespace, name: '', cards }),
   )
-  // Without frames, an Ingress or Gateway stands beside the pods of its proxy.
+  // Without namespace frames, an Ingress or Gateway shares the row of its controller's pods.
   const [[first, ...rest], [unframed, ...framed]] = [rows, entryRows]
   return first && isProxy(first.id) && unframed?.namespace === ''
     ? [{ ...first, cards: [...unframed.cards, ...first.cards] }, ...framed, ...rest]
@@ -109,7 +109,7 @@ export function rowsSource(session: Session, views: StageViews): Derived<readonl
     const chips = [...chainsByRow(views.chains.get())].filter(([id]) => !id.startsWith('DaemonSet'))
     return Object.fromEntries(chips.map(([id, { root }]) => [id, root.replicas?.wanted]))
   })
-  // A deleted workload's links stay, so that the rows of its callees keep their places.
+  // A deleted workload's links are kept, so that the rows of the workloads that it called don't move.
   const links = new Map<string, Pair>()
   const listed = derive<readonly StageRow[]>(
     [declared, incoming, hosts, replicas, views.model, views.frames],

@@ -26,7 +26,7 @@ const scrollTo = ({ run }: Page, first: number) => rowScrollStore(run).setState(
 export const setFrameOpen = ({ run }: Page, namespace: string, isOpen: boolean) =>
   rowScrollStore(run).setState((state) => ({ isOpen: { ...state.isOpen, [namespace]: isOpen } }))
 
-/** Scrolls to a row, and opens the frame if the row stands for a folded one. */
+/** Scrolls to a row. If the row is the heading of a collapsed namespace frame, expands that frame. */
 function reveal(page: Page, all: readonly StageRow[], row: StageRow): void {
   if (row.folded?.[0]) setFrameOpen(page, row.namespace, true)
   scrollTo(page, all.indexOf(row))
@@ -56,7 +56,7 @@ export function scrollToSubject(
   return true
 }
 
-/** The rows' title or, if they don't all fit, the counts of those above and below. */
+/** Shows the heading of the workload rows or, if they don't all fit, how many are hidden above and below. */
 export function RowScroll() {
   const { all, first, firstMax, shown, head, foot } = useStageContext().layout.rows!
   useScrollGestures()
@@ -84,7 +84,7 @@ const objectIdsOf = (row: StageRow): readonly string[] =>
   row.folded?.flatMap(objectIdsOf) ??
   [row, ...row.cards.map((key) => ({ kind: 'Service', ...splitKey(key) }))].map(objectId)
 
-/** Returns the rows that have an alarm. */
+/** Returns the rows whose workload or Service is diagnosed as stuck, or as waiting for an abnormal reason. */
 export function useBrokenRows(rows: readonly StageRow[]): readonly StageRow[] {
   const diagnosis = useValue(diagnosisOf(useSession()))
   return rows.filter((row) =>
@@ -94,7 +94,7 @@ export function useBrokenRows(rows: readonly StageRow[]): readonly StageRow[] {
   )
 }
 
-/** Scrolls once to the subject of each action, unless one of its subjects is in view. */
+/** Scrolls once per user action, such as Apply, to the first row that it affects, unless one is already in view. */
 function useScrollToAction(): void {
   const page = usePage()
   const { all, shown } = useStageContext().layout.rows!
@@ -116,13 +116,13 @@ function useScrollToAction(): void {
 
 interface EdgeProps {
   readonly id: string
-  /** The rows beyond this edge, the nearest first. */
+  /** The rows that are out of view in this button's direction, the nearest first. */
   readonly hidden: readonly StageRow[]
   /** The first row of the next page. */
   readonly next: number
 }
 
-/** Leads to the nearest broken row, or else to the next page. It stays at the end, to keep the focus. */
+/** A button that scrolls to the nearest broken row, or by a page. It stays at the list's end to keep its focus. */
 function Edge({ id, hidden, next }: EdgeProps) {
   const session = useSession()
   const { all, first } = useStageContext().layout.rows!

@@ -5,7 +5,7 @@ import type { WireEnd } from '../layout/traffic-wires'
 
 /** The distance from a cell's edge to the middle of its cube. */
 const PORT = 15
-/** A pod's calls run beside the wires of the Services. */
+/** The offset of the wires for a pod's outgoing calls, so that they run beside the Services' wires. */
 const CALL_SHIFT = 5
 /** Cards that are at most this far apart get a straight wire. */
 const NEIGHBOR_GAP_MAX = 24
@@ -13,8 +13,8 @@ const FIRST_ROW_GAP_MAX = 12
 const ABOVE_ROWS = 3
 
 /**
- * Routes a wire in the layout of rows. It runs below a row's pods, and changes rows beside the
- * Services. Between two cards of the traffic plane, it runs along their right side.
+ * Routes a wire in the row layout. It runs below a row's pods, and changes rows beside the Services. Between two
+ * traffic cards, such as an Ingress and a Service, it runs along their right side.
  */
 export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readonly Point[] {
   if (!from.machine && !to.machine) return sideWire(layout, from.rect, to.rect)
@@ -43,7 +43,7 @@ export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readon
 
 const isAtTop = ({ edge }: StageLayout, card: Rect): boolean => card.y < edge!.y
 
-/** Routes from Visitors or their load balancer through the edge port, down to just above the rows. */
+/** Routes a wire from the Visitors card or its load balancer across the cluster's outline, to just above the rows. */
 function fromTop({ rows, trafficTop }: StageLayout, card: Rect): Point[] {
   return [card.y + card.height, trafficTop - ABOVE_ROWS].map((y) => ({ x: rows!.entryX, y }))
 }

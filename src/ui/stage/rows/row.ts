@@ -9,7 +9,7 @@ import type { Span } from '../layout/sizes'
 import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
 import { CARD_HEIGHTS } from '../layout/workload-cards'
 
-/** A row's structure, which no status changes. */
+/** A workload's row in the Machines view. It has only structure, so a change of status doesn't affect it. */
 export interface StageRow {
   /** Such as `Deployment default/web`. The row of a card without a workload has that card's key. */
   readonly id: string
@@ -17,20 +17,20 @@ export interface StageRow {
   readonly kind: string
   readonly namespace: string
   readonly name: string
-  /** The keys in `trafficCards` of the cards whose first row this is. */
+  /** The keys of the Service, Ingress and Gateway cards in this row. A shared Service is only in its first row. */
   readonly cards: readonly string[]
   /** The Services of earlier rows that select this workload too. */
   readonly sharedCards?: readonly string[]
-  /** True for a Job or bare pods, which come last, and don't change the size of the others. */
+  /** True for the row of a Job or of bare pods. These rows come last, and don't change the size of the others. */
   readonly isTransient?: boolean
   readonly hasAutoscaler?: boolean
   /** Undefined unless the workload has a number of replicas. */
   readonly replicas?: number | undefined
   /** True if the row lies in the frame of its namespace. */
   readonly isFramed?: boolean
-  /** True if its frame has a button that folds and opens it. */
+  /** True if the frame of the row's namespace has a button that collapses and expands it. */
   readonly isFoldable?: boolean
-  /** The rows of a folded frame, for which this one stands. Undefined unless it is only a heading. */
+  /** The hidden rows, if this row is only the heading of a collapsed namespace frame. Otherwise undefined. */
   readonly folded?: readonly StageRow[]
 }
 
@@ -48,25 +48,25 @@ export interface PlacedRows {
   /** The index of the first row in view, and the highest index to which it can scroll. */
   readonly first: number
   readonly firstMax: number
-  /** Whether all rows fit, apart from the transient ones. */
+  /** Whether all rows fit without scrolling, not counting those of Jobs and bare pods. */
   readonly fitsAll: boolean
   /** Whether the columns beside the workers have less than their usual widths. */
   readonly isSlim: boolean
   /** The distance from a pod to the wire below it. */
   readonly wireDrop: number
-  /** The x coordinate at which wires change rows. */
+  /** The x coordinate at which wires run vertically from one row to another. */
   readonly trunk: number
   /** The lines above and below the workloads' cards, for their title and the counts of hidden rows. */
   readonly head: Rect
   readonly foot: Rect
-  /** The x coordinate at which the wire from the top right corner comes down. */
+  /** The x coordinate at which the wire from the Visitors card in the top right corner comes down. */
   readonly entryX: number
   /** The column of the Services. */
   readonly serviceColumn: Span
   rowOf(pod: Pod): string
 }
 
-/** The kinds that count toward the choice of the layout. */
+/** The long-running workload kinds. Only these count toward whether an app is large enough for the row layout. */
 export const LASTING_KINDS =
   /^(Deployment|(Stateful|Daemon|Replica)Set|CronJob|ReplicationController)$/
 export const barePodsIn = (namespace = ''): string => `Pod ${namespace}/Other pods`
@@ -92,7 +92,7 @@ const PENDING_WIDTH_MIN = 24
 /** Returns the width of a card that holds only the workload's name. */
 export const nameEnd = ({ name }: StageRow): number =>
   CARD_SPACING + Math.ceil((estimateWidth(name) * 13) / DEFAULT_TEXT_SIZE)
-/** Pending pods run on no machine, so they take a part of the room of their workload's card. */
+/** Splits the rectangle of a workload's card between its label and its Pending pods, which have no worker's column. */
 export function shareLabel(row: PlacedRow): Record<'label' | 'pending', Rect> {
   const { x, y, width, height } = row.label
   if (height >= CARD_HEIGHTS.twoLines) {

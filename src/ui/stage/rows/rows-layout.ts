@@ -1,4 +1,4 @@
-// Lays out Machines as rows: what you want, what runs where, and how it is reached.
+// The row layout of the Machines view. Each row has a workload's card, its pods on each worker, and its Services.
 import type { Rect } from '../../base/rect'
 import { placeControlPlane } from '../layout/control-plane'
 import { edgeRect } from '../layout/edge'
@@ -31,10 +31,10 @@ interface Fit {
   readonly scale: number
   readonly density: Density
   readonly workerWidthMin: number
-  /** The least distance from one line to the next. */
+  /** The minimum vertical distance from one line of cards to the next. */
   readonly pitchMin: number
   readonly hasMasterNames: boolean
-  /** False if a worker has only its name, one line of components and the rows. */
+  /** False if a worker's card has no footer, and only one line of components above the workload rows. */
   readonly hasFoot: boolean
   /** How many Services of one workload share a line. */
   readonly cardsPerLine: number
@@ -48,14 +48,14 @@ const FRAME_GAP = 4
 const FRAME_PADDING = 2
 const PITCH_MAX = 56
 const SERVICE_HEIGHT_MAX = 32
-/** What a workload's card has after its name: a count, its cubes, or also a Pending pod's word. */
+/** The room after the name on a workload's card: for a count, for replica icons, or also for a Pending pod's status. */
 const AFTER_NAME = { slim: 26, min: 42, max: 80 }
 const LABEL_WIDTH = { slim: 124, min: 144, max: 300 }
 const CARD_WIDTH = { slim: 108, min: 150, max: 190 }
-/** A worker holds the end of its name, its whole name, the names of two pods, or its components. */
+/** The widths at which a worker's column shows the end of its name, all of it, two pod names, or its components. */
 const WORKER_WIDTH = { min: 50, named: CARD_WIDTH_MIN, twoPods: 140, components: 184 }
 const AUTOSCALER_WIDTH = 34
-/** An enlarged stage keeps this width, at which three workers have their components. */
+/** The stage is enlarged only while it keeps this width, at which three workers can show their components. */
 const ENLARGED_WIDTH_MIN = 920
 const MORE_WIDTH = 30
 const INSIDE_VISITORS_HEIGHT = 42
@@ -86,8 +86,8 @@ export function layOutRows(given: RowsInput, scaleMax: number): StageLayout | un
   const scales = [1.5, 1.4, 1.3, 1.2, 1.1, 1].filter(
     (scale) => scale === 1 || scale <= Math.min(scaleMax, input.width / ENLARGED_WIDTH_MIN),
   )
-  // Presenter mode falls to normal type before it gets the densest forms. A narrow stage gets them
-  // only for namespaces, which no other layout frames.
+  // Presenter mode shrinks its text to normal size before it uses the densest forms. A phone uses them only to show
+  // namespace frames, which no other layout draws.
   const isDense = !input.isEnlarged && (input.width >= PHONE_WIDTH || input.hasFrames)
   const workerWidthMin = isDense ? WORKER_WIDTH.min : WORKER_WIDTH.named
   const tight: Fit = { ...ROOMY, density: 'tight', pitchMin: 24, workerWidthMin }
@@ -103,7 +103,7 @@ export function layOutRows(given: RowsInput, scaleMax: number): StageLayout | un
   ]
     .map((fit) => planOf(input, fit))
     .filter((one) => one.workerWidth >= one.workerWidthMin && one.room >= LINES_MIN * one.pitchMin)
-  // Rows that scroll need the foot for their button.
+  // Rows that scroll need the footer for the scroll button.
   const scrolling = plans.filter(({ hasFoot }) => hasFoot)
   const plan =
     plans.find(({ fitsAll }) => fitsAll) ??
@@ -114,9 +114,9 @@ export function layOutRows(given: RowsInput, scaleMax: number): StageLayout | un
 
 type Plan = ReturnType<typeof planOf>
 
-/** Shares the width among the columns. Those beside the workers are slim if pods would lose their names. */
+/** Divides the width among the columns. The workload and Service columns shrink if pod names wouldn't fit otherwise. */
 function widthsOf(rows: readonly StageRow[], width: number, workerCount: number) {
-  // A proxy isn't the user's workload, so its long name may be cut.
+  // An Ingress or Gateway controller isn't the user's workload, so its long name may be cut.
   const named = rows.filter(({ kind, namespace }) => kind && !isProxyNamespace(namespace))
   const name = Math.max(
     0,
@@ -144,7 +144,7 @@ function planOf(input: RowsInput, fit: Fit) {
   const { scale, density } = fit
   const { lane, head, componentRow, padding } = SPACING[density]
   const [width, height] = [input.width / scale, input.height / scale]
-  // A Job in a frame has rows below it, so it can't be left to the spare room.
+  // Short-lived rows, such as a Job's, only fill spare room. In a namespace frame they count, as rows may follow them.
   const lasting = rows.filter(({ isTransient, isFramed }) => isFramed || !isTransient)
   const widths = widthsOf(lasting, width, workers.length)
   const left = MARGIN + widths.labelWidth + COLUMN_GAP
@@ -222,7 +222,7 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
   return { cards, shown, frames, first, firstMax, wireDrop: gap / 2 }
 }
 
-/** Places what stands in the corners around the rows. */
+/** Places the headings, the buttons and the DNS and Visitors cards in the corners around the rows. */
 function placeCorners({ width, height, top, labelWidth, cardWidth, control, density }: Plan) {
   const y = control.bottom + 3
   const line = { x: MARGIN, width: labelWidth, height: FOOT_LINE - 1 }
@@ -256,7 +256,7 @@ function place(input: RowsInput, plan: Plan): StageLayout {
   const { dns, visitors, moreChips, addWorker, trafficLabel, ...corners } = placeCorners(plan)
   if (input.dns && plan.hasFoot) cards.set(input.dns, dns)
   const services = new Map(cards)
-  // The visitors' load balancer is their edge port. The provider's details list the others.
+  // Only the visitors' load balancer is drawn, on the cluster's outline. The provider's details list the others.
   const [balancer] = input.cloudBalancers ?? []
   const onEdge = { x: width - EDGE_MARGIN - TOP_DOOR_WIDTH, y: insideTop - edgePort / 2 }
   if (balancer)

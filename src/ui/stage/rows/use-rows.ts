@@ -1,4 +1,4 @@
-// Decides whether an app gets rows, and loads them.
+// Decides whether an app is large enough for the layout with one row per workload, and loads that layout's row list.
 import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { useSession } from '../../session/owners/contexts'
@@ -13,9 +13,9 @@ import { LASTING_KINDS, type StageRow } from './row'
 
 const ROWS_WORKLOADS_MIN = 3
 
-/** The order of the rows needs the app's graph, which a small app doesn't load. */
+/** The code that orders the rows loads lazily, because it needs the app's graph, which a small app doesn't load. */
 const rowList = new LazySource(() => import('./row-list'))
-/** The rows of each stage's views, which remember their order while the stage is unmounted. */
+/** The row list of each `StageViews`, kept here so that the rows keep their order while the stage is unmounted. */
 const sources = new WeakMap<StageViews, Derived<readonly StageRow[]>>()
 
 function isLarge(objects: readonly KubeObject[]): boolean {
@@ -37,7 +37,7 @@ export const isLargeAppOf = perSession((session) => {
   )
 })
 
-/** Undefined unless rows are wanted, and until the code has loaded. */
+/** Returns the workload rows. Undefined if `isWanted` is false, and until their code has loaded. */
 export function useRows(views: StageViews, isWanted: boolean): readonly StageRow[] | undefined {
   const session = useSession()
   const { drafts } = editorLinkOf(session)

@@ -34,13 +34,13 @@ export function orderBySide<M extends Tiers & Pick<StageModel, 'zones'>>(
 }
 
 export interface SplitLayout {
-  /** The parts of the line. It is interrupted at rows in which every machine reaches both sides. */
+  /** The segments of the dividing line. It has gaps at rows in which every machine reaches both sides. */
   readonly parts: readonly (readonly Point[])[]
-  /** The machines whose position doesn't show their side, each with the text that does. */
+  /** The machines whose position doesn't show their side of the split, each with a label such as `both sides`. */
   readonly sides: ReadonlyMap<string, string>
-  /** Where the line crosses the gap that holds the votes and the Heal button. */
+  /** Where the dividing line crosses the gap with each side's etcd votes and the Heal button. */
   readonly anchor: Point
-  /** The left side's first row of etcd members. Undefined if one of them is right above that gap. */
+  /** The left side's first row of etcd members, to show its votes above. Undefined if they fit in the usual gap. */
   readonly leftRow: Rect | undefined
 }
 
@@ -54,7 +54,7 @@ interface Card {
 const VOTES_GAP = 32
 const SIDES = ['left side', 'both sides', 'right side']
 
-/** Routes the dividing line so that each card of a group is on its side, within its row. */
+/** Routes the line of a network split so that, in each row, every machine's card is on its own side. */
 export function layOutSplit(
   layout: Pick<StageLayout, 'machines' | 'magnification' | 'width' | 'curtain'>,
   model: Tiers & Pick<StageModel, 'clients' | 'balancers'>,

@@ -14,7 +14,7 @@ import { useStackProps } from './stack-state'
 interface Props {
   readonly cell: Cell
   readonly detail: number
-  /** True if the picture names the pods' workload elsewhere. */
+  /** True if the stage shows the name of the pods' workload elsewhere, so that the cell can omit it. */
   readonly isOwnerKnown: boolean
 }
 

@@ -5,7 +5,7 @@ import type { Cell } from '../pods/cell-allocator'
 export interface StateCount {
   readonly state: PodState
   readonly count: number
-  /** True if Kubernetes has lost these pods, and all of them run. */
+  /** True if the Nodes of these pods are NotReady or gone, but all of the pods still run. */
   readonly stillRun?: true
   /** What the API reports about the pods. Undefined unless the state is `off`. */
   readonly reported?: string

@@ -13,9 +13,7 @@ import { stackRevision } from './stack-revision'
 interface Props {
   readonly cell: Cell
   readonly counts: readonly StateCount[]
-  /**
-   * The largest factor by which the stack's text may shrink to fit its cell at the current zoom.
-   */
+  /** The largest factor by which the stack's text may shrink to fit its cell at the current zoom. */
   readonly maxFactor: number
 }
 

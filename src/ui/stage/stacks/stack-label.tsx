@@ -12,12 +12,12 @@ import { stackRevision } from './stack-revision'
 
 interface Props {
   readonly cell: Cell
-  /** True if the picture names the pods' workload elsewhere. */
+  /** True if the stage shows the name of the pods' workload elsewhere, so that the label can omit it. */
   readonly isOwnerKnown?: boolean
   readonly counts: readonly StateCount[]
 }
 
-/** The cube of the most severe state, the count, and the count per state. A tall cell adds a cube per pod. */
+/** Labels a stack of pods with its worst state's icon, its size and its count per state. A tall cell draws each pod. */
 export function StackLabel({ cell, counts, isOwnerKnown }: Props) {
   const { pods, name, rect, scale, squares } = cell
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!

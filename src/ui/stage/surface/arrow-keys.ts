@@ -100,9 +100,7 @@ function idOf(target: EventTarget | null): string {
 const ARROW_KEY_WIDGETS =
   '[role="tablist"], [role="slider"], [role="separator"], [role="listbox"], [role="radiogroup"], [role="grid"], [role="treegrid"], [role="tree"]'
 
-/**
- * Returns whether the target already uses the arrow key, to navigate within a widget or to scroll.
- */
+/** Returns whether the target already uses the arrow key, to navigate within a widget or to scroll. */
 function handlesArrowKey(target: EventTarget | null, direction: ArrowDirection): boolean {
   if (!(target instanceof Element)) return false
   if (target.closest(ARROW_KEY_WIDGETS)) return true

@@ -33,9 +33,9 @@ export interface Dot extends Point {
 
 export interface DotFrame {
   readonly dots: readonly Dot[]
-  /** Faint lines below the dots that travel where the stage has no wire. */
+  /** Faint lines that show the paths of dots where the stage has no wire. */
   readonly trails?: readonly { readonly points: readonly Point[]; readonly color: string }[]
-  /** The marks that dots pass behind, although the canvas is above them. */
+  /** The areas of failure marks and captions. They are erased from the canvas, so that dots seem to pass behind. */
   readonly covered?: readonly Rect[]
   /** False if the next frame would be the same. */
   readonly isMoving: boolean
@@ -46,7 +46,7 @@ interface Props {
   nextFrame(elapsedMs: number, zoom: number): DotFrame
 }
 
-/** Paints a frame after each render and each change of the viewport or the lab, and while a dot moves. */
+/** Paints the dots after each render, after each change of the viewport or the simulation, and while a dot moves. */
 export function DotCanvas({ nextFrame }: Props) {
   const { lab } = useSession()
   const store = useReactFlowStoreApi().viewportStore
@@ -94,8 +94,8 @@ interface LastFrame {
 }
 
 /**
- * Returns the part of the stage that has the dots of this and the earlier frames. Without a GPU, the
- * browser copies all of a canvas in each frame, and draws again what is below it.
+ * Returns the area that covers the dots of this and the earlier frames. The canvas is kept that small because, without
+ * a GPU, the browser copies all of it in each frame and redraws what is below it.
  */
 function areaFor(
   { dots, trails = [] }: DotFrame,
@@ -117,7 +117,7 @@ function areaFor(
   return { x, y, width, height }
 }
 
-/** A canvas can hand over its pixels only once. */
+/** The `OffscreenCanvas` of each canvas, because `transferControlToOffscreen` can be called only once. */
 const offscreenCanvases = new WeakMap<HTMLCanvasElement, OffscreenCanvas>()
 
 /** Places the canvas, and returns its empty context, which measures in screen pixels. */

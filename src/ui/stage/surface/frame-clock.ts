@@ -1,12 +1,12 @@
-/** A dot moves two or three pixels in this time. A frame waits for the display after it. */
+/** The pause between a painted frame and the request for the next one. A dot moves two or three pixels in this time. */
 const PAUSE_MS = 25
-/** Every third frame is enough for a page that the user hasn't touched for a while. */
+/** After `afterMs` without user input, the longer pause paints only every third frame of the display. */
 const IDLE = { pauseMs: 49, afterMs: 15_000 }
 const PAUSE_MAX_MS = 250
-/** A frame that comes this long after its pause is late. */
+/** A frame that runs this long after it was due counts as late, which lengthens the pause between frames. */
 const LATE_MS = 50
 
-/** Schedules the frames of an animation: every other one of the display, and fewer while they are late. */
+/** Schedules an animation's painting: on every second frame of the display, and less often while frames run late. */
 export class FrameClock {
   #pauseMs = PAUSE_MS
   #timer: ReturnType<typeof setTimeout> | undefined
@@ -51,7 +51,7 @@ export class FrameClock {
     if (!this.#paint(at)) return
     const nextAt = now + this.#pauseMs
     this.#timer = setTimeout(() => {
-      // An animation frame updates the whole page, which an `OffscreenCanvas` doesn't need.
+      // When idle, skip `requestAnimationFrame`: it updates the whole page, which an `OffscreenCanvas` doesn't need.
       if (isIdle && !document.hidden) this.#runFrame(performance.now(), nextAt)
       else this.#requestFrame(nextAt)
     }, this.#pauseMs)

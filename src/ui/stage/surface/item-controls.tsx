@@ -16,7 +16,7 @@ import { type SurfaceGeometry, subjectAt, subjectId } from './surface-geometry'
 import { useZoomLevel } from './zoom-level'
 
 const MAGNIFIED_KINDS = ['pod', 'service', 'component', 'provider']
-/** The pointer may cross the background on its way from an item to the controls at its corner. */
+/** The delay before the controls hide, because the pointer may cross the background on its way to them. */
 const LEAVE_DELAY_MS = 250
 
 interface Props {
@@ -42,7 +42,7 @@ export default function ItemControls({ frame, geometry }: Props) {
   )
 }
 
-/** Leads Tab from an item to its controls, although Visitors' buttons may come between them in the DOM. */
+/** Makes Tab move from an item to its controls, even if the Visitors card's buttons lie between them in the DOM. */
 function useTabToControls(frame: Props['frame']): void {
   useEffect(() => {
     const ended = new AbortController()
@@ -58,7 +58,7 @@ function useTabToControls(frame: Props['frame']): void {
   }, [frame])
 }
 
-/** Follows the pointer or the focus. An item stays current while either is on its controls. */
+/** Returns the item under the pointer or with keyboard focus. It stays current while either is on its controls. */
 function useItemAt(
   frame: Props['frame'],
   enter: 'pointerover' | 'focusin',

@@ -6,7 +6,7 @@ export function positionOf({ x, y, width, height }: Rect): CSSProperties {
   return { left: x, top: y, width, height }
 }
 
-/** Uses a transform, which can move without a layout. The content is enlarged by `scale`. */
+/** Positions an element with a transform, so that moving it causes no reflow. The content is enlarged by `scale`. */
 export function placedAt({ x, y, width, height }: Rect, scale = 1): CSSProperties {
   const transform = `translate(${x}px, ${y}px) scale(${scale})`
   return { transform, width: width / scale, height: height / scale }

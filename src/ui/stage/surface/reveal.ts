@@ -16,9 +16,7 @@ interface RevealOptions {
   readonly geometry: SurfaceGeometry
   readonly frameSize: FrameSize
   readonly show: SurfaceView['show']
-  /**
-   * Expands the collapsed group that contains a subject. Returns whether the subject will appear.
-   */
+  /** Expands the collapsed group that contains a subject. Returns whether the subject will appear. */
   expandTo?(subject: Subject): boolean
 }
 

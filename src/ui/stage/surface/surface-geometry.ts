@@ -12,7 +12,7 @@ export interface SurfaceGeometry {
    * stage pixel.
    */
   readonly scale: number
-  /** Undefined unless zooming out further would show nothing more. */
+  /** The lowest zoom, for a layout in which zooming out would show nothing more. Undefined for the default limit. */
   readonly zoomMin?: number | undefined
   /**
    * Returns the rectangles of all items that the arrow keys can reach, keyed by `data-subject`.
@@ -21,17 +21,17 @@ export interface SurfaceGeometry {
   rects(): ReadonlyMap<string, Rect>
   /** Returns a subject's rectangle even if it has no entry in `rects`, as with a pod in a stack. */
   rectOf(subject: Subject): Rect | undefined
-  /** The cards that a failure's caption must not cover. Undefined if the wires have room for those. */
+  /** The cards that the caption of a failed request must not cover. Undefined if the wires leave room for captions. */
   readonly cards?: readonly Rect[]
-  /** The y coordinate of the middle of the lane for a decision's label. Undefined if there is none. */
+  /** The y coordinate at which a control plane decision is labeled. Undefined if the layout has no gap for that. */
   readonly laneY?: number | undefined
   /** The Visitors card, where a request from the internet starts. Undefined if there is none. */
   readonly visitors?: Rect
   /** Returns the wires that carry requests, keyed by id. Called in every frame that has dots. */
   edges?(): ReadonlyMap<string, StageEdge>
   /**
-   * Returns the ids of the edges that a leg passes, in order. A failure is marked on the last one.
-   * `outcome` is undefined if the path must not reveal it.
+   * Returns the ids of the wires that a leg (one connection of a request) passes, in order. A failure is marked on the
+   * last one. `outcome` is undefined if the path must not reveal it.
    */
   edgesOf?(route: RequestRoute, outcome?: RequestOutcome): readonly string[]
   /** The sources that `edges` and `edgesOf` read. Undefined if they change only with the geometry. */
@@ -45,15 +45,15 @@ export interface StageEdge {
   readonly points: readonly Point[]
   /** Undefined for a wire that belongs to no app. */
   readonly hue?: number
-  /** The center of the rate's label. Undefined for a wire without one. */
+  /** The center of the label with the request rate. Undefined for a wire without one. */
   readonly labelAt?: Point
-  /** The center of a failure's word. Defaults to `labelAt`, or else to the left of the cross. */
+  /** The center of a failed request's short caption. Defaults to `labelAt`, or else to the left of its cross mark. */
   readonly failureAt?: Point
-  /** Where a whole phrase can begin instead, near each end. Undefined if there is no such room. */
+  /** Where a failed request's long caption can begin, near each end of the wire. Undefined if only a word fits. */
   readonly captionsAt?: { readonly start: Point; readonly end: Point }
   /** Where a NetworkPolicy drops requests. Defaults to the wire's end. */
   readonly deniedAt?: Point
-  /** Defined for one of many wires, which shows its details only while one of `ends` is selected. */
+  /** Defined if the stage has many wires. This one then shows its details only while one of `ends` is selected. */
   readonly crowded?: { readonly ends: readonly Subject[] }
 }
 

@@ -99,7 +99,7 @@ interface SurfaceProps {
   /** Undefined if the arrangement draws everything as `children`. */
   readonly flow?: Flow
   readonly style?: CSSProperties
-  /** The minimap. Undefined while the whole stage is visible. */
+  /** The minimap, which is offered once the user has panned or zoomed. Undefined if there is none. */
   readonly minimap?: ReactNode
   /** Content drawn below everything on the stage, in screen pixels. */
   readonly backdrop?: ReactNode

@@ -17,7 +17,7 @@ export interface ForwardEnds {
 /** The distance from a card's left side, or from a pod's top, to the wire. */
 const INSET = 3
 
-/** Passes down the left side of each card, where its API server or its kubelet stands. */
+/** Routes the wire of an exec or port-forward along the left side of the cards, past the API server and the kubelet. */
 export function forwardPath(
   layout: StageLayout,
   { master = '', node, pod }: ForwardEnds,
@@ -47,7 +47,7 @@ export function forwardPath(
     const below = upper.filter(({ y }) => y > server.y)
     turn(server.y + server.height + INSET, gapNear(server.x + INSET, below))
   } else if (server && server !== worker) {
-    // A master among the workers has pods below its API server, so the wire leaves as it came.
+    // On a master that runs workloads, pods lie below the API server, so the wire leaves through the card's top.
     turn(server.y + SPACING[density].head + SPACING[density].componentRow / 2, server.x + INSET)
     const [top, ...rest] = heartbeatPath(layout, server)
     turn(server.y - INSET, top!.x)
@@ -67,7 +67,7 @@ function gapNear(x: number, cards: readonly Rect[]): number {
   return free.sort((a, b) => Math.abs(a - x) - Math.abs(b - x))[0]!
 }
 
-/** The page doesn't know which API server the load balancer chose, so it draws the one nearest to the edge port. */
+/** Returns the master nearest to the API endpoint's card. The page doesn't know which one the load balancer chose. */
 export function nearestMaster(
   { machines, apiEndpoint }: StageLayout,
   masters: readonly string[],

@@ -14,7 +14,7 @@ import { forwardPath, nearestMaster } from './forward-path'
 interface PodConnection {
   readonly command: string
   readonly pod: string
-  /** Undefined for a stream, which ends with its pod. */
+  /** The UID of a port-forward's pod. Undefined for exec, attach and logs, which end with their pod. */
   readonly podUid?: string
   readonly title: string
 }

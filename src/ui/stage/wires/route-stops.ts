@@ -17,14 +17,14 @@ export interface StopContext {
   hasCell(pod: string): boolean
 }
 
-/** Whether a load balancer has an address. A dual-stack one has two. */
+/** Whether `address` is one of a load balancer's addresses. A dual-stack load balancer has two. */
 export const hasAddress = ({ ip }: Pick<BalancerState, 'ip'>, address: string | undefined) =>
   ip.split(/, ?/).includes(address ?? '')
 
 /**
- * Returns the stops of a leg in order: keys of `trafficCards`, pods and machines. The stage may not
- * show them all. A request to an Ingress or Gateway goes to a pod of its proxy, which calls the
- * app's pod directly. Where the stage has no cell for the proxy, the Ingress's card stands for it.
+ * Returns the stops of a leg (one connection of a request) in order: keys of `trafficCards`, pods and machines. The
+ * stage may not show them all. A request to an Ingress or Gateway goes to a pod of its proxy, which calls the app's pod
+ * directly. If the stage doesn't show the proxy's pod, the Ingress's card takes its place.
  */
 export function stopsOfRoute(
   route: RequestRoute,
@@ -39,7 +39,7 @@ export function stopsOfRoute(
       ? VISITORS
       : machineStop(caller)
   if (outcome === 'no name' && isFromPod) return [origin, dns]
-  // Such a request stops at the cluster's edge, so no wire may lead it through an edge port.
+  // A request from the internet to an unroutable address never enters the cluster, so it gets no wire into it.
   if (outcome === 'no route' && caller === 'internet' && !entry) return [origin]
   const balancer = balancers.find(
     (one) => route.balancer && (hasAddress(one, route.balancer) || one.service === service),
@@ -68,7 +68,7 @@ export function stopsOfRoute(
     if (!hasCell(caller.slice('pod/'.length))) return [entryPoint.path, ...target]
     return [origin, ...(pod ? [podStop(pod)] : target)]
   }
-  // Ingresses of one class share an address, and an unmatched leg belongs to none in particular.
+  // Ingresses of one class share an address, so a request that matched no rule passes a card only if it is unique.
   const addressed = entryPoints.filter(isAtAddress).map(({ path }) => path)
   return [...entrance, ...(addressed.length === 1 ? addressed : []), ...target]
 }

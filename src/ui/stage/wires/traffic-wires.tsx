@@ -44,7 +44,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   const used = useValue(sources.used).values()
   const entrances = useVisitors()?.entrances ?? []
   const edgePorts = useValue(edgePortsInUseOf(session))
-  // A wire to another entrance would pass the wrong edge port, or leave the cluster.
+  // Visitors get wires only to entrances on their route. Others would cross the cluster's outline at the wrong port.
   const inside = entrances.flatMap(({ key, from }) => (from === 'internet' ? [] : key))
   const visited = layout.edge && (stage.model.areVisitorsOutside ? edgePorts.entrances : inside)
   const selection = uiStore.use((state) => state.selection)
@@ -57,7 +57,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   const hidesTrace = spoilersStore.use(hidesExplanations)
   const isTracing = useValue(tracedLegs(session)).length > 0 && !hidesTrace
   const isInView = (machine: string) => mounted.has(machine)
-  // Working wires are drawn last, so that a shared trunk is red only where none of them runs.
+  // Working wires are drawn last, so that a shared segment is red only where no working wire runs.
   const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>
     failing.includes(edge.id) ? 1 : isReady && !isOff && kind !== 'call' ? 2 : 0
   const withFocus = (wires: readonly TrafficWire[]) => {

@@ -1,4 +1,4 @@
-// Chooses the wires that the traffic plane draws.
+// Chooses which request wires to draw between Visitors, load balancers, Ingresses, Services and pods.
 
 import type { Entrance } from '#engine/lab/entrances/entrances'
 import type { EntryPoint } from '#engine/lab/entrances/entry-points'
@@ -14,20 +14,20 @@ export interface TrafficWire {
   readonly kind: 'entry' | 'gate' | 'endpoint' | 'call' | 'detour'
   /** Whether the API lists the far end as ready. */
   readonly isReady: boolean
-  /** An endpoint wire's pod. Of a stack or bundle, the selected pod, or else a ready one. */
+  /** The pod at the end of a Service's wire. If pods share the wire, the selected one, or else a ready one. */
   readonly pod?: string
   /** True if the pod's machine is off. */
   readonly isOff?: boolean
   readonly isFilteredOut?: boolean
   /** True if visitors reach the Service at a node port of any worker. */
   readonly isAtAnyWorker?: boolean
-  /** The rule that leads along a gate's wire, such as `/api`. Undefined if the gate has one backend. */
+  /** The Ingress or Gateway rule that selects this wire, such as `/api`. Undefined if there is only one backend. */
   readonly rule?: string
 }
 
 interface Options {
   readonly entrances: readonly Entrance[]
-  /** The keys of the entrances that get a wire from Visitors. Undefined if all do. */
+  /** The keys of the Services, Ingresses and Gateways that get a wire from the Visitors card. Undefined if all do. */
   readonly visited?: readonly string[] | undefined
   readonly used: Iterable<TrafficEdge>
   readonly selection: Subject | undefined
@@ -66,7 +66,7 @@ export function listWires(wiring: Wiring, options: Options): readonly TrafficWir
   return [...wires.values()]
 }
 
-/** Returns what sets a Service's first URL apart: its path, with the host if there are several. */
+/** Returns the label of an Ingress's wire to a Service: its first path, with the host if there are several hosts. */
 function ruleText(serviceByUrl: EntryPoint['serviceByUrl'], service: string): string {
   const urls = Object.keys(serviceByUrl)
   const hostOf = (url: string) => url.split('/')[0] ?? ''
@@ -78,7 +78,7 @@ function ruleText(serviceByUrl: EntryPoint['serviceByUrl'], service: string): st
 
 const WEIGHED_SERVICES_MIN = 7
 
-/** Among many Services, only a failing one has strong wires. `failing` has the ids of edges. */
+/** With many Services, highlights the wires of failing ones and fades the rest. `failing` has the ids of wires. */
 export function weighWires(
   wires: readonly TrafficWire[],
   { services, down, failing }: Record<'services' | 'down' | 'failing', readonly string[]>,

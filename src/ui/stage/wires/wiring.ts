@@ -1,4 +1,4 @@
-// Joins the stops of requests with wires, in the machines arrangement.
+// Creates the wires between the stops of a request (the cards and pods that it passes) in the Machines view.
 
 import { splitKey } from '#engine/api/object'
 import type { RequestOutcome, RequestRoute } from '#engine/lab/traffic/requests'
@@ -34,12 +34,12 @@ interface WiringInput extends StopContext {
   /** The machines that have disks below them. */
   readonly diskNodes: readonly string[]
   readonly hues: HueMap
-  /** The stops of the pods whose calls are drawn. Undefined if those of all pods are. */
+  /** The stop ids (`pod:namespace/name`) of the pods whose outgoing calls are drawn. Undefined if all calls are. */
   readonly callers?: readonly string[] | undefined
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
 }
 
-/** A wire between two stops. The pods of a stack or of a bundle share one stop. */
+/** A wire between two stops (cards or pods) of a request. Pods that are drawn or wired as a group share one stop. */
 export interface TrafficEdge extends StageEdge {
   readonly from: string
   readonly to: string
@@ -95,7 +95,7 @@ export class Wiring {
     if (!machine) return undefined
     const hasDisks = diskNodes.includes(location)
     const cell = isBundled ? undefined : cells.of(key)
-    // A row's wires reach neither a master nor a row that is out of view.
+    // In the row layout, no wire leads to a master or to a pod whose row is out of view.
     if (layout.rows && (machine.y < layout.workersTop || (!cell && location !== key)))
       return undefined
     if (!cell) return { id: machineStop(location), rect: machine, machine, hasDisks }
@@ -139,7 +139,7 @@ export function wiringOf(session: Session, stage: StageContextValue) {
 
 const CALLING_WORKLOADS_MAX = 3
 
-/** A large app's calls belong to App. Machines draws those of the selected workload, and of a connection test. */
+/** Derives the pods whose calls get wires: in a large app, only the selected workload's and a connection test's. */
 function shownCallers(session: Session, { views, layout }: StageContextValue) {
   const [ui, traced] = [uiStore(session.page.run), tracedLegs(session)]
   return derive([views.chains, ui, traced, views.podIndex], () => {
