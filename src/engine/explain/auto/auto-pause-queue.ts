@@ -1,4 +1,4 @@
-// Folds like decisions into auto-pauses, and keeps those that have yet to be shown.
+// Combines similar decisions, such as several pod bindings, into auto-pauses, and queues those until they are shown.
 
 import { refusalOf, writeOf } from '../../client/causes'
 import type { AutoPause } from '../../lab/explanations/auto'
@@ -19,9 +19,9 @@ export const changedPodsMax = 30
 export const autoPausesPerActionMax = 15
 /** How many rounds of a rollout or a loop get auto-pauses. */
 const roundsMax = 3
-/** Like decisions that are closer together belong to one round. */
+/** Similar decisions that are closer together than this belong to one round of a rollout or a loop. */
 const roundIntervalMin = millis(500)
-/** How long an auto-pause waits for the next write of a burst, and for the other pods to start. */
+/** How long an auto-pause waits for a burst's next write. `gatherMax` limits its wait for other pods to start. */
 export const burstWindow = millis(50)
 const gatherMax = seconds(1)
 const placesMax = 6
@@ -32,9 +32,9 @@ export interface PendingAutoPause {
   readonly autoPause: AutoPause
   /** When the stage shows all of the auto-pause's steps so far. */
   readonly visibleAt: Micros
-  /** Until when more like decisions are expected. Undefined if the auto-pause is complete. */
+  /** The time until which more similar decisions are expected. Undefined if the auto-pause is complete. */
   readonly gathersUntil?: Micros | undefined
-  /** True if the actor is known to be in the middle of a burst, whatever others do meanwhile. */
+  /** True if the actor has more writes of this burst to make, so the auto-pause waits even if others are queued. */
   readonly isMidSync?: boolean
   readonly isRepeat?: boolean
 }
@@ -73,7 +73,7 @@ export class AutoPauseQueue {
     const [first, ...later] = this.#entries
     assert(first, 'no beat is pending')
     this.#entries = later
-    // A pod that was bound earlier is already on its worker, and must not leave it again.
+    // The stage delays placing only the pods that were just bound. Earlier ones are already drawn on their workers.
     const binds = later.flatMap(({ binds }) => binds).filter(({ time }) => now - time < burstWindow)
     return { ...first.autoPause, unplaced: binds.map(podKey) }
   }
@@ -84,7 +84,7 @@ export class AutoPauseQueue {
 
   /** Reads the newest step, which follows from `action`. */
   read(step: CauseStep, action: PacedAction): void {
-    // The rest of an Apply often removes the reason for a refusal. If not, a retry gets the auto-pause.
+    // Ignore a refusal during an Apply, whose later objects often fix it. If they don't, the retry gets an auto-pause.
     if (action.isSilent || (refusalOf(step) && step.action?.isWriting(step.time))) return
     if (action.size > changedPodsMax) {
       this.#entries = this.#entries.filter((entry) => entry.action !== action)
@@ -122,7 +122,7 @@ export class AutoPauseQueue {
     this.#entries.push(this.#gather({ ...entry, isRepeat, binds: [] }, step, decision))
   }
 
-  /** Returns the entry with one more step. */
+  /** Returns a copy of the queue entry that includes one more step. */
   #gather(entry: Entry, step: CauseStep, decision: ShownDecision): Entry {
     const { first, autoPause } = entry
     const count = entry.count + (decision.count ?? 1)
@@ -177,7 +177,7 @@ export class AutoPauseQueue {
     return routes.flatMap((route) => route.at(-1) ?? []).filter((end) => end !== actor)
   }
 
-  /** Returns the actor's place, followed by the routes of the step's tokens. */
+  /** Returns where the actor is on the stage, followed by the routes along which the step's messages are animated. */
   #waysOf(step: CauseStep, decision: ShownDecision): readonly [Place, ...(readonly Place[])[]] {
     const { topology, votersOf } = this.#sources
     const write = writeOf(step)

@@ -1,4 +1,5 @@
-// Auto's state between two plans. The host supplies the wall time, and runs the clock.
+// Auto is the clock mode that pauses for decisions and skips waits. This file keeps its state between calls of `plan`.
+// The host supplies the wall time, and runs the clock.
 
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import type { AutoOptions, AutoRequest, AutoState } from '../../lab/explanations/auto'
@@ -23,23 +24,23 @@ import {
 } from './timers'
 import { ActionWatcher, type PacedAction } from './user-actions'
 
-/** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
+/** Skips toward a lesson's goal are slower at first. They end after ten minutes, the limit of the lessons' test bot. */
 const slowSkip = seconds(30)
 const goalLimits = [slowSkip, minutes(10)]
 
-/** A step is long after a skip, or after the auto-pauses of one pod's start. */
+/** A lesson step counts as long, and is paced faster, after a skip or this many auto-pauses (one pod's start). */
 const longStepAutoPausesMin = 8
 
-/** Deferred auto-pauses also wait for the controllers to act on the last object. */
+/** Deferred auto-pauses wait this much longer, so that the controllers can act on an Apply's last object. */
 const lastSyncs = millis(100)
 
-/** How long a line of the narrator stays at least, and how many lines of one action are held. */
+/** How long the clock is held for a new narrator line, and for how many lines per action. */
 const lineMs = 1200
 const linesPerActionMax = 5
-/** A line whose wait ends at least this far ahead stays without a hold. */
+/** A narrator line whose wait lasts at least this much longer stays readable without holding the clock. */
 const lastingWaitMin = seconds(2)
 
-/** A wait of a minute has begun a moment before Auto sees it. */
+/** Waits this long are left to the teacher. It is under a minute, because Auto notices a wait a moment late. */
 const teacherWaitMin = seconds(59)
 
 export interface AutoSources extends Omit<AutoPauseSources, 'actions'> {
@@ -62,14 +63,14 @@ export interface Tempo {
   readonly untilMs: number
 }
 
-/** The wait that is skipped without a lead: `next` on request, or the one that stopped for a hold. */
+/** The wait to skip without the usual delay: `next` if the user asked, or a wait whose skip a hold interrupted. */
 type Requested = PendingTimer | 'next' | undefined
 
 /** What Auto does with the clock. A transition replaces the whole phase. */
 type Phase = Readonly<
-  /** The clock follows another speed or a command. The auto-pauses are kept while it stays at `heldAt`. */
+  /** Auto is off: another speed or a command runs the clock. Auto-pauses are kept while the time stays `heldAt`. */
   | { type: 'standBy'; heldAt?: Micros | undefined; requested?: Requested }
-  /** Real time. `action` is the user's latest, and `sinceMs` the start of the next skip's lead. */
+  /** Real time. `action` is the user's latest, and the delay before the next skip counts from `sinceMs`. */
   | { type: 'play'; action: PacedAction; sinceMs: number; requested: Requested }
   | { type: 'hold'; heldAt: Micros; untilMs: number; sinceMs: number; requested: Requested }
   | { type: 'skip'; action: PacedAction; wait: PendingTimer; speed: number; commandCount: number }
@@ -85,13 +86,13 @@ export class Auto {
   #timers: Timers = {}
   #phase: Phase = { type: 'standBy' }
   #deferredUntil: Micros = 0
-  /** The step whose goals the user has asked to skip to, and when. */
+  /** The lesson step (by its start time) to whose goals the user has asked to skip, and when they asked. */
   #goal: { readonly beganAt: Micros; readonly since: Micros } | undefined
-  /** The open action's line, and the wall time until which it holds the clock. */
+  /** The key of the narrator's current progress line, and the wall time until which the clock is held for it. */
   #line = { key: '', untilMs: 0 }
-  /** What Auto has done in the open step since the user's latest input. */
+  /** What Auto has done in the current lesson step since the user's latest input. */
   #inStep: { readonly beganAt: Micros; autoPauseCount: number; hasSkipped?: true } | undefined
-  /** The types of the waits that are left to the teacher, also in their last minute. */
+  /** The types of the long waits that Auto skips only if the teacher asks. They stay so in their last minute. */
   #teacherWaits: ReadonlySet<PendingTimer['type']> = new Set()
   #state: AutoState = {}
 
@@ -100,7 +101,7 @@ export class Auto {
     this.#autoPauses = new AutoPauseQueue({ ...sources, actions: this.#actions })
   }
 
-  /** Keeps its identity until it changes. */
+  /** Returns the same object until the state changes, so that callers can compare by identity. */
   get state(): AutoState {
     return this.#state
   }
@@ -113,7 +114,7 @@ export class Auto {
   get stopTime(): Micros {
     const skip = this.#phase.type === 'skip' ? this.#phase : undefined
     const endsSkip = skip && (this.#autoPauses.pending.length > 0 || !this.#hasOpenGoal())
-    // The page types a script's next line, and the clock must not race meanwhile.
+    // When a command ends, the page types the script's next line, and the clock must not race ahead meanwhile.
     const hasCommandEnded = skip?.commandCount && this.#sources.commandCount() < skip.commandCount
     if (endsSkip || hasCommandEnded) return this.#sources.now()
     const stop = nextStop(this.#autoPauses.pending)
@@ -171,7 +172,7 @@ export class Auto {
   standBy(): void {
     const heldAt = 'heldAt' in this.#phase ? this.#phase.heldAt : undefined
     this.#phase = { type: 'standBy', heldAt }
-    // A pause keeps the auto-pauses, so that a teacher can stop at one.
+    // Pausing the clock during an auto-pause keeps the queue, so that a teacher can stop there and continue.
     if (heldAt === this.#sources.now()) return
     this.#autoPauses.clear()
     this.#publish({})
@@ -190,10 +191,10 @@ export class Auto {
       const untilMs = pace.type === 'hold' ? wallMs + pace.durationMs : this.#line.untilMs
       const autoPause = pace.type === 'hold' ? this.#autoPauses.shift(now) : this.#state.autoPause
       if (this.#inStep && pace.type === 'hold') this.#inStep.autoPauseCount++
-      // A line shows the situation, so its time counts toward the next skip's lead.
+      // The user sees the situation while a narrator line is held, so that time counts toward the delay before a skip.
       const sinceMs = pace.type === 'hold' ? untilMs : phase.sinceMs
       this.#phase = { type: 'hold', heldAt: now, untilMs, sinceMs, requested: phase.requested }
-      // The host publishes a new state at once, and the line with it.
+      // Always a new object, because the host then publishes the state at once, and the narrator's line with it.
       this.#state = { autoPause, isHeld: true }
       return { speed: 0, untilMs }
     }
@@ -206,7 +207,7 @@ export class Auto {
     return { speed: 1, untilMs: wallMs + skipsInMs }
   }
 
-  /** Makes the long waits count as watched, so that only a request skips them. */
+  /** In presenter mode, marks the long waits as `isWatched`, so that Auto skips them only on request. */
   #leaveToTeacher(waits: readonly TimedWait[], now: Micros): readonly TimedWait[] {
     const isLong = ({ type, until, isOpenEnded }: PendingTimer) =>
       type !== 'goal' &&
@@ -217,15 +218,15 @@ export class Auto {
     return waits.map((wait) => (long.includes(wait) ? { ...wait, isWatched: true } : wait))
   }
 
-  /** Gives a new line of the open action its time, if it could otherwise vanish at once. */
+  /** Holds the clock for a new progress line of the narrator, if it could otherwise vanish before it is read. */
   #readLine(now: Micros, wallMs: number): void {
-    // An auto-pause that is about to be held shows the line, so the line needs no hold before it.
+    // If an auto-pause is about to stop the clock, the user can read the narrator's line then.
     const untilAutoPause = (nextStop(this.#autoPauses.pending) ?? now) - now
     if (now < this.#deferredUntil || (untilAutoPause > 0 && untilAutoPause <= burstWindow)) return
     const [report, action] = [this.#sources.report(), this.#actions.latest]
     const key = report?.isOpen ? newsKeyOf(report) : ''
     if (key === this.#line.key) return
-    // A line with a long countdown stays by itself.
+    // A line with a long countdown stays on the screen long enough without a hold.
     const isNear = (time: Micros) => time > now && time < now + lastingWaitMin
     const isFleeting = report?.isOpen && report.waits.every(({ until }) => !until || isNear(until))
     const hasAutoPauses = this.#options.holdsAutoPauses && action.size <= changedPodsMax
@@ -238,7 +239,7 @@ export class Auto {
     return { type: 'play', action: this.#actions.latest, sinceMs, requested }
   }
 
-  /** Returns the current phase if it goes on, or else the real time that follows it. */
+  /** Returns the current phase if it continues, or else a new `play` phase. */
   #continue(waits: readonly PendingTimer[], wallMs: number): PhaseOf<'play' | 'skip'> {
     const [phase, { latest }] = [this.#phase, this.#actions]
     if (phase.type === 'play' && phase.action === latest) return phase
@@ -247,7 +248,7 @@ export class Auto {
     const isPending = waits.some((wait) => isAlike(wait, phase.wait))
     if (!isPending || phase.action !== latest) return this.#play(wallMs)
     const isHoldDue = this.#autoPauses.pending.length > 0 || wallMs < this.#line.untilMs
-    // Without a deadline, a hold often means that the wait is about to end, so a new lead follows.
+    // A skip resumes right after a hold, unless its wait has no deadline: then the hold often means that it is ending.
     if (isHoldDue) return this.#play(wallMs, phase.wait.isOpenEnded ? undefined : phase.wait)
     return this.#sources.now() < this.stopTime ? phase : this.#play(wallMs)
   }
@@ -308,13 +309,13 @@ export class Auto {
     return this.#options.isInLesson ? this.#sources.step() : undefined
   }
 
-  /** True outside a lesson. */
+  /** Whether the current lesson step has a goal that isn't met yet. Always true outside a lesson. */
   #hasOpenGoal(): boolean {
     const step = this.#step()
     return !step || (step.doneAt === undefined && step.goals.some(({ holds }) => !holds))
   }
 
-  /** Returns the limits of the skips toward the open step's goals. A first, short one is slower. */
+  /** Returns the times at which skips toward the lesson step's goals end. The first skip is short, and so slower. */
   #goalEnds(isQuiet: boolean): readonly Micros[] {
     const [step, goal] = [this.#step(), this.#goal]
     if (goal) return goalLimits.map((limit) => goal.since + limit)
@@ -331,7 +332,7 @@ export class Auto {
     return end === undefined ? [] : [actedAt + slowSkip, end]
   }
 
-  /** Most timers have no recorded cause until they expire, so they count for the latest action. */
+  /** Returns all skippable waits. Most timers have no recorded cause yet, so they count for the latest action. */
   #waits(): readonly TimedWait[] {
     const action = this.#actions.latest
     const { masters } = this.#sources.topology
@@ -365,7 +366,7 @@ export class Auto {
 const actsByItself = ({ type, object }: Entry) =>
   type === 'autoscaler' || object?.kind.endsWith('Job')
 
-/** Ignores the deadlines, because one can move while its wait goes on. */
+/** Whether two timers are the same wait. It ignores the deadlines, because one can move during a wait. */
 const isAlike = (a: PendingTimer, b: PendingTimer) =>
   a.type === b.type && a.isBlocking === b.isBlocking && a.isOpenEnded === b.isOpenEnded
 
@@ -375,7 +376,7 @@ function timedWait(timer: SkippableTimer, action: PacedAction, isBlocking: boole
   return { ...timer, isBlocking, action, actionTime, skipCount, isWatched }
 }
 
-/** A skip that was interrupted doesn't count against its own wait. */
+/** Returns the ends of the action's other skips of this type. An interrupted skip of the same wait is left out. */
 function otherSkips(
   action: PacedAction,
   type: PendingTimer['type'],

@@ -1,4 +1,4 @@
-// Which steps of the cause record are worth an auto-pause, and what its label says in a few words.
+// Decides which steps of the cause record get an auto-pause, and writes each auto-pause's short label.
 
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { hasCondition, isReady, readyCondition } from '../../api/machinery/conditions'
@@ -27,28 +27,28 @@ import { describeStep } from '../stories/step-clauses'
 export type PodStage = 'unscheduled' | 'starting' | 'unready'
 
 export interface ShownDecision {
-  /** Decisions of one actor with the same topic are alike, even in different workloads. */
+  /** Decisions of one actor with the same topic share an auto-pause, even if they are about different workloads. */
   readonly topic: string
-  /** Returns the label's text for this number of like decisions, and of different targets. */
+  /** Returns the label for `count` similar decisions that changed `targetCount` different objects. */
   text(count: number, targetCount: number): string
-  /** The number of decisions that the step stands for. Defaults to 1. */
+  /** How many decisions the step counts as, such as 3 for a write that adds three endpoints. Defaults to 1. */
   readonly count?: number
   /** What the decision changed. Defaults to the step's object. */
   readonly target?: StepObject | undefined
   readonly source?: AutoPauseSource | undefined
-  /** More like decisions will follow while pods are in this stage. */
+  /** More similar decisions are expected while any of the action's pods hasn't got past this stage. */
   readonly awaits?: PodStage
-  /** True if each pod of a lost node leads to a like decision. */
+  /** True if a lost node leads to one such decision for each of its pods. */
   readonly followsLoss?: boolean
   /** True if a later round, as of a rollout or a crash loop, gets an auto-pause again. */
   readonly repeats?: boolean
 }
 
-/** A longer reason would make the label a sentence. */
+/** The longest reason, in characters, that a label includes. A longer one would make the label too long to skim. */
 const reasonLengthMax = 32
 const plainLengthMax = 64
 
-/** These actors fill every new namespace, or keep the cluster itself going. */
+/** These actors get no auto-pause: they create every namespace's default objects, or do the cluster's own upkeep. */
 const silentActors = /^(kube-apiserver|kubeadm|serviceaccount-controller|root-ca-.*|http-client)$/
 
 /** Returns the decision in a component's step. Undefined if the step gets no auto-pause. */
@@ -127,7 +127,7 @@ function podActionOf(step: CauseStep, object: StepObject): ShownDecision | undef
 
 const pods = (count: number) => countOf(count, 'Pod')
 
-/** A label has no room for what only earlier steps or the Node would add to a reason. */
+/** An empty cause record for `podEndOf`: a label is too short for the details that earlier steps would add. */
 const noSteps = { step: () => undefined }
 
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
@@ -169,7 +169,7 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): ShownDe
     return {
       topic: did(object.kind) + from,
       text: (count) => withReason(step, did(countOf(count, object.kind)) + from, count),
-      // A new pod has no place of its own until it is scheduled.
+      // A new pod isn't drawn on a node until it is scheduled, so the auto-pause points at its owner.
       target: !before && object.kind === 'Pod' ? owner : object,
       source: isForOwner ? { object: owner, field: 'replicas' } : undefined,
       repeats: object.kind === 'Pod',
@@ -192,7 +192,7 @@ function replicaSetName(set: KubeObject | undefined, size?: number): string {
   return isOnly ? 'a ReplicaSet' : `ReplicaSet rev ${revision}`
 }
 
-/** Puts what the actor observed in front of what it did, if that is short and accounts for all of it. */
+/** Prefixes the label with what the actor observed, if that is short and explains all `count` pods. */
 function withReason({ decision, object }: CauseStep, action: string, count: number): string {
   if (
     object?.kind !== 'Pod' ||
@@ -240,7 +240,7 @@ function podChangeOf(step: CauseStep, before: Pod, after: Pod): ShownDecision | 
   return { topic: 'ready', text: () => 'saw the readiness probe pass' }
 }
 
-/** Any other write keeps the words that it has in Explain. Undefined if they are too many. */
+/** Labels any other write with its text from the Explain panel. Undefined if that text is too long. */
 function plainDecisionOf({ topic, kind, text, plural }: Clause): ShownDecision | undefined {
   if (text.length > plainLengthMax) return undefined
   return { topic, text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : text) }

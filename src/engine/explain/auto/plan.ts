@@ -4,36 +4,35 @@ import { type Micros, seconds } from '../../sim/time'
 import type { PendingAutoPause } from './auto-pause-queue'
 
 export const holdMs = 700
-/** A later round of a rollout or a loop is held for less time, and so is the rest of a long step. */
+/** The shorter hold for later rounds of a rollout or a loop, and for the rest of a long lesson step. */
 const repeatHoldMs = 500
-/** How long the situation is shown before its wait is skipped. */
+/** How long the clock runs in real time before a skip, so that the user sees what is being waited for. */
 export const leadMs = 3000
-/** A long step's skips come sooner and are faster, because the learner has seen the situation. */
+/** In a long lesson step, skips come sooner and are faster, because the learner has already seen the situation. */
 const later = { leadMs: 300, speedFactor: 2 }
 const skipMs = 4000
 const skipSpeedMin = 10
-/** The end of a wait for a goal is unknown, so the stage must still be able to show what happens. */
+/** The top speed toward a lesson's goal. Its time is unknown, so the stage must still be able to show what happens. */
 const goalSpeedMax = 60
 /** A wait without a deadline can end at any moment, and the clock must not run far past that. */
 const openEndedSpeedMax = 30
 /** A shorter wait runs in real time. */
 export const waitMin = seconds(6)
-/** How often one action's waits of one type are skipped, if their series can be endless, and if not. */
+/** The most skips per action and wait type: `endless` for waits that can recur forever, such as back-offs. */
 const skipsMax = { endless: 2, finite: 30 }
 
-/** A pending timer. */
 export interface PendingTimer {
   readonly type: SkippedWaitType
   readonly until: Micros
-  /** True if it has no deadline, so that `until` only limits the skip. */
+  /** True if the wait has no deadline, so that `until` only limits the skip. */
   readonly isOpenEnded?: true
-  /** Whether it holds up the user's open action. */
+  /** Whether the user's unfinished action is waiting for this timer. */
   readonly isBlocking: boolean
-  /** When the user's action that it follows from happened. Undefined if that was before a reload. */
+  /** The time of the user's action that led to the timer. Undefined if that was before a reload. */
   readonly actionTime: Micros | undefined
   /** How many other waits of this type and action were skipped. */
   readonly skipCount: number
-  /** Whether the user chose to watch it in real time. */
+  /** Whether the user chose to watch the wait in real time. */
   readonly isWatched: boolean
 }
 
@@ -61,7 +60,7 @@ export type Pace =
 /** Returns the virtual time at which the clock stops for the first auto-pause. Undefined if there is none. */
 export function nextStop([first, second]: readonly PendingAutoPause[]): Micros | undefined {
   if (!first) return undefined
-  // The next decision must not be on the stage before its own auto-pause.
+  // If another auto-pause is queued, stop gathering: the stage must not show its decision before its own pause.
   const stopsEarly = second !== undefined && !first.isMidSync
   return Math.max(first.visibleAt, stopsEarly ? 0 : (first.gathersUntil ?? 0))
 }
@@ -104,7 +103,7 @@ function nextWait(facts: PaceFacts): PendingTimer | undefined {
   return next
 }
 
-/** A lesson's goal can depend on any timer, also while nothing is `waiting`. */
+/** Whether Auto may skip a wait unasked. In a lesson it needn't block an action: a goal can depend on any timer. */
 function isSkippable(wait: PendingTimer, { step }: PaceFacts): boolean {
   const { type, isBlocking, actionTime = 0, skipCount } = wait
   if (!isBlocking && !step) return false

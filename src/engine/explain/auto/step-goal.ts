@@ -1,9 +1,9 @@
 import type { StepStatus } from '../../lab/lessons/lesson-step'
 import { type Micros, minutes, seconds } from '../../sim/time'
 
-/** How far Auto skips toward a goal after the learner's change: past a lost node's eviction. */
+/** How far Auto skips toward a goal after the learner's change. It is enough for a lost node's pods to be evicted. */
 const afterChangeMax = minutes(7)
-/** A later command may change something that the API doesn't see, such as a container's files. */
+/** How far Auto skips after any command, which may have changed what the API doesn't show, such as a pod's files. */
 const afterCommandMax = seconds(100)
 
 interface Facts {
@@ -14,11 +14,11 @@ interface Facts {
   readonly changedAt: Micros
   readonly isCommandRunning: boolean
   readonly awaitsLearner: boolean
-  /** Whether the change has its result, and no timer, Job or autoscaler is going to add to it. */
+  /** Whether the learner's change has its result, and no timer, Job or autoscaler will change anything more. */
   readonly isQuiet: boolean
 }
 
-/** Returns the end of an unasked skip toward a step's goals. Undefined if it is the learner's turn. */
+/** Returns how far Auto skips by itself toward a lesson step's goals. Undefined if the learner must act first. */
 export function goalSkipEnd(facts: Facts): Micros | undefined {
   const { step, actedAt, changedAt, isCommandRunning, awaitsLearner, isQuiet } = facts
   if (actedAt <= step.beganAt) return undefined

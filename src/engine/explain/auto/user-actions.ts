@@ -1,5 +1,5 @@
-// What Auto has spent on each of the user's actions. It also finds the kubelets' timers that Auto can
-// offer to skip, although nothing in the diagnosis waits for them.
+// Counts the auto-pauses and skips that each of the user's actions has had. It also finds the kubelets' timers that
+// Auto can offer to skip, although nothing in the diagnosis waits for them.
 
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -14,9 +14,9 @@ import { fieldOf } from '../../std/plain-object'
 import { changedFields } from '../stories/write-clauses'
 import type { PodStage } from './decisions'
 
-/** One thing that the user did, and what Auto has spent on it. */
+/** One action of the user, with the auto-pauses and skips that it has had so far. */
 export interface PacedAction {
-  /** Undefined for the action that stands for all that happened before the first step was read. */
+  /** Undefined for the placeholder action to which everything before Auto's first step is attributed. */
   readonly time: Micros | undefined
   /** True for Kubarium's own writes, such as the demo's removal, which get no auto-pause and no wait. */
   readonly isSilent?: true
@@ -25,13 +25,13 @@ export interface PacedAction {
   autoPauseCount: number
   /** The number of the narrator's lines for which the clock was held. */
   lineCount: number
-  /** The numbers of pods that it has created and deleted, and that a lost node has made unready. */
+  /** How many pods the action has created and deleted, and how many a lost node has made unready. */
   readonly pods: { created: number; deleted: number; lost: number }
   /** The auto-pauses so far, by actor and topic: what the first was about, and the times of all. */
   readonly rounds: Map<string, { readonly subject: string; readonly times: readonly Micros[] }>
   /** The ends of the waits that Auto has skipped. */
   readonly skips: Map<SkippedWaitType, readonly Micros[]>
-  /** When each of its current waits without a deadline began. */
+  /** When each of the action's current waits without a deadline began. */
   waitingSince?: ReadonlyMap<SkippedWaitType, Micros>
   /** Whether the user watches the action's waits in real time. */
   isWatched: boolean
@@ -156,7 +156,7 @@ export class ActionWatcher {
   }
 }
 
-/** Whether the node controller gives up on a pod that it will evict later, unlike a DaemonSet's. */
+/** Whether the node controller marks a pod as not ready. A DaemonSet's pod doesn't count, as it won't be evicted. */
 function isLoss({ actor }: CauseStep, { before, after }: Write): boolean {
   const isEvictable = after !== undefined && controllerOf(after)?.kind !== 'DaemonSet'
   return (

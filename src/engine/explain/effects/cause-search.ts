@@ -5,10 +5,10 @@ import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 
 export type Steps = Pick<CauseRecord, 'step'>
 
-/** A reason lies at most this many steps before its effect. */
+/** The search for an effect's reason goes back at most this many steps. */
 const depthMax = 6
 
-/** Returns the first result of `read` along a step's decisive causes. Undefined if there is none. */
+/** Walks back through each step's main cause, and returns the first defined result of `read`, or undefined. */
 export function searchCauses<T>(
   steps: Steps,
   step: CauseStep,
@@ -23,7 +23,7 @@ export function searchCauses<T>(
   return undefined
 }
 
-/** Returns the deletion of an owner that the garbage collector's step follows. Undefined if none did. */
+/** Returns the owner's deletion that caused a step of the garbage collector. Undefined if it had another cause. */
 export function ownerDeletionOf(step: CauseStep, steps: Steps): CauseStep | undefined {
   const cause = steps.step(step.because[0] ?? 0)
   const deleted = cause?.verb === 'delete' ? writeOf(cause)?.before : undefined
@@ -31,7 +31,7 @@ export function ownerDeletionOf(step: CauseStep, steps: Steps): CauseStep | unde
   return owners?.some(({ uid }) => uid === deleted?.metadata.uid) ? cause : undefined
 }
 
-/** Returns the object that the user wrote for a pod. It needs no lookup, so the owner may be gone. */
+/** Returns a pod's workload, such as its Deployment. It reads only the pod, so it works after the owner is gone. */
 export function workloadOf(pod: Pod): StepObject {
   const { namespace = '', name, labels } = pod.metadata
   const owner = controllerOf(pod)

@@ -10,7 +10,7 @@ function union<T>(known: readonly T[], added: readonly T[], idOf: (item: T) => s
   return [...known, ...added.filter((item) => !known.some((one) => idOf(one) === idOf(item)))]
 }
 
-/** Adds up two effects with the same happening. */
+/** Merges two effects that have the same type, reason and detail. */
 export const mergeEffects = <T extends Effect>(a: T, b: T): T => ({
   ...a,
   count: a.count + b.count,
@@ -20,7 +20,7 @@ export const mergeEffects = <T extends Effect>(a: T, b: T): T => ({
   nodes: union(a.nodes, b.nodes),
 })
 
-/** Effects, added up by their happening, in the order of their first occurrence. */
+/** A list of effects in the order of first occurrence. Those with the same type, reason and detail are merged. */
 export class EffectList {
   readonly #byHappening = new Map<string, Effect>()
 
@@ -36,7 +36,7 @@ export class EffectList {
     else if (this.#byHappening.size < effectsMax) this.#byHappening.set(key, effect)
   }
 
-  /** The words of a release describe the pod as it is now, so they end with its adoption. */
+  /** Removes adopted pods from the `released` effects, whose text would still claim that they have no owner. */
   #forgetRelease({ pods: adopted }: Effect): void {
     for (const [key, effect] of this.#byHappening) {
       if (effect.type !== 'released') continue

@@ -40,7 +40,7 @@ export const labelsOnlyIn = (
     .filter(([key, value]) => b?.metadata.labels?.[key] !== value)
     .map((label) => label.join('='))
 
-/** It must read every step once, in order. */
+/** Tracks pods and Nodes from their writes, so `read` must be called once for every step, in order. */
 export class EffectReader {
   readonly #steps: Steps
   readonly #nodes = new Map<string, Node>()

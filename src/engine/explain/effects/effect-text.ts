@@ -16,12 +16,12 @@ interface Parts {
   readonly owner: string
   readonly nodes: string
   readonly detail: string
-  /** These agree with `pods`. */
+  /** `was`, `has`, `its` and `it` are singular or plural, to agree with `pods`. */
   readonly was: string
   readonly has: string
   readonly its: string
   readonly it: string
-  /** Agrees with `nodes`. */
+  /** Returns a verb in the singular or the plural, to agree with `nodes`. */
   nodesVerb(word: string): string
 }
 
@@ -145,7 +145,7 @@ function clauseOf(effect: Effect, parts: Parts): string {
 }
 
 export interface EffectWording {
-  /** Names the pods in place of their workloads. */
+  /** Text that names the pods, in place of the default, such as `a pod of web`. */
   readonly pods?: string
   /** Continues the sentence: `, and made another`. */
   readonly rest?: string
@@ -168,7 +168,7 @@ export function effectText(effect: Effect, { pods, rest = '' }: EffectWording = 
     it: count === 1 ? 'it' : 'them',
     nodesVerb: (word) => pluralize(effect.nodes.length, word),
   })
-  // Names keep their spelling.
+  // Capitalize the first word only if it is an ordinary word, and not the name of an object or a machine.
   const start = /^(?=(a|the|pods?|containers|its|their) )./
   return `${clause.replace(start, (letter) => letter.toUpperCase())}${rest}.`
 }

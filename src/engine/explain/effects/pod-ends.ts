@@ -57,7 +57,7 @@ export function podEndOf(
 function kubeletEnd({ status }: Pod): Happening<'ended'> {
   const { phase, reason, message = '', containerStatuses = [] } = status
   if (reason === 'Terminated') return ended('shutdown')
-  // A pod that the kubelet doesn't admit has the same reason.
+  // A pod that the kubelet rejects at admission also has the reason `Evicted`, but isn't an eviction.
   if (reason === 'Evicted' && !message.startsWith('Pod was rejected')) {
     const [, resource] = /^The node was low on resource: ([\w-]+)/.exec(message) ?? []
     if (!resource) return ended('storageLimit')

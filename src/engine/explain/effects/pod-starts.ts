@@ -34,7 +34,7 @@ export function demandOf(step: CauseStep, steps: Steps): Reasons['added'] {
   return found ?? 'count'
 }
 
-/** Resuming a rollout or moving its partition changes neither the template nor the count. */
+/** Resuming a rollout or moving its partition changes neither template nor replicas, but counts as `template`. */
 function rolloutOrCount({ spec: old }: Deployment, { spec }: Deployment): Reasons['added'] {
   const isSameTemplate = semanticEqual(old?.template, spec?.template)
   return isSameTemplate && old?.replicas !== spec?.replicas ? 'count' : 'template'

@@ -1,4 +1,5 @@
-// Actions that overlap and so share a result: what they asked for, touched and caused.
+// An action group is one or more overlapping user actions that share a result. It records what they wrote, which
+// diagnosis entries had problems because of them, and what Kubernetes did to the pods.
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { isPodActive } from '../../api/workloads/pod-phase'
@@ -30,29 +31,29 @@ import { VisitTally } from './visit-tally'
 export interface Reversal {
   /** The user's write. */
   readonly input: CauseStep
-  /** The object before that write, or after it if the write created the object. */
+  /** The object before the user's write, or after it if that write created the object. */
   readonly object: KubeObject
   readonly actor: string
   readonly undoing: Undoing
 }
 
-/** A result needs this long without a problem, because a crashing container is briefly ready. */
+/** A result is final only after this long without a problem, because a crashing container is briefly ready. */
 const settleTime = seconds(1.5)
-/** A result or a loss stays this long before something else takes its place. */
+/** The time that the user gets to read a result, or the report of a lost pod or claim, before it is replaced. */
 export const readingTime = seconds(8)
-/** Helm goes on within this time after a hook. */
+/** Helm makes its next write at most this long after a hook has finished. */
 const hookPauseMax = seconds(6)
-/** A later problem, or a later failed visit, is no longer part of the result. */
+/** A problem or a failed visit that comes more than this long after an action's end isn't part of its result. */
 const aftermathMax = seconds(30)
 
 /**
- * - `working`: something that it has touched is `waiting`.
- * - `settling`: nothing waits, but it is too early to be sure.
- * - `settled`: it has its result. A new problem or a repair can reopen it.
+ * - `working`: a diagnosis entry that the action group has affected is still `waiting`.
+ * - `settling`: no such entry is waiting, but it is too early to be sure of the result.
+ * - `settled`: the group has its result. A new problem or a repair can reopen the group.
  */
 export type GroupState = 'working' | 'settling' | 'settled'
 
-/** The cluster at one of the instants at which results look at it. */
+/** The cluster at one of the instants at which `Results` diagnoses it to update the action groups. */
 export interface Assessment {
   readonly diagnosis: Diagnosis
   /** Undefined for a run's first assessment. */
@@ -62,69 +63,68 @@ export interface Assessment {
   readonly changedAt: Micros
 }
 
-/** What a new group has from before its first input. */
+/** What a new action group needs to know about the cluster and the actions before its first input. */
 export interface GroupOrigin {
   /** Undefined for a run's first group. */
   readonly diagnosis: Diagnosis | undefined
-  /** The group whose healing it goes on with. Undefined if it has only its own facts. */
+  /** The earlier group whose unfinished incident the new group takes over. Undefined if it takes over none. */
   readonly healing?: ActionGroup | undefined
-  /** The ids of the entries with which earlier actions aren't done. */
+  /** The ids of the diagnosis entries that earlier actions are still changing, as in an unfinished rollout. */
   readonly unfinished?: Set<string>
-  /** Whether a fault that isn't its own is still healing. */
+  /** Whether the cluster is still recovering from a fault that belongs to another group. */
   readonly isBesideFault?: boolean
   readonly hadFailures?: boolean
 }
 
-/** A group can also have no action, as when a kubelet evicts a pod. Only its own methods change it. */
+/** A group can also exist without any user action, as when a kubelet evicts a pod. */
 export class ActionGroup {
   readonly from: Micros
-  /** By the id that the object's entry has, or would have. */
+  /** The net change to each written object, by the id that the object's diagnosis entry has, or would have. */
   readonly changes = new Map<string, ActionChange>()
-  /** How controllers have undone those changes, by the same ids. */
+  /** The controllers' writes that have undone the user's changes, by the same ids as `changes`. */
   readonly reversals = new Map<string, Reversal>()
   readonly effects = new EffectList()
-  /** The ids of the entries that weren't `ok` at some time, and not because of an earlier action. */
+  /** The ids of the diagnosis entries that weren't `ok` at some time, unless an earlier action was the cause. */
   readonly touched = new Set<string>()
   /** The machines that have booted. */
   readonly booted = new Set<string>()
-  /** The pods that were written while it was open, by their keys. */
+  /** The pods that any actor wrote before the group settled, by their keys. */
   readonly pods = new Map<string, Pod>()
-  /** Those that ended while it was open. */
+  /** The visits that ended before the group settled. `laterVisits` counts the ones after that. */
   readonly visits = new VisitTally()
   laterVisits = new VisitTally()
-  /** The tally that has the latest visit. Undefined unless that has failed. */
+  /** The tally (`visits` or `laterVisits`) that counted the latest visit. Undefined unless that visit failed. */
   failingVisits: VisitTally | undefined
   /** Whether a visit has failed that neither `visits` nor the incident has counted. */
   hasUncountedFailure = false
-  /** The diagnosis before it. Undefined for a run's first group. */
+  /** The last diagnosis before the group began. Undefined for a run's first group. */
   readonly earlier: Diagnosis | undefined
-  /** Whether visits were failing when it began. */
+  /** Whether visits were already failing when the group began. */
   readonly hadEarlierFailures: boolean
   readonly phases: ActionPhases
   readonly churn: PodChurn
   state: GroupState = 'settling'
-  /** Its latest input. */
+  /** The group's latest input. */
   step: CauseStep
-  /** Its latest lab command. Undefined if it has none. */
+  /** The group's latest lab command. Undefined if it has none. */
   command: CauseStep | undefined
-  /** The first effect of its latest command in a pod or on a machine. Undefined if it has none. */
+  /** The first change, such as a process's exit, by the latest `exec` or `ssh` command. Undefined if none. */
   shellChange: CauseStep | undefined
-  /** The revision that Helm began to write, with its first status. Undefined without Helm. */
+  /** The release revision that Helm began to write, with its `pending-…` status. Undefined without Helm. */
   release: HelmRevision | undefined
   incident: Incident | undefined
-  /** When the last of its problems ended, unless it has one. */
+  /** When the group's last problem ended. The value isn't final while a problem remains. */
   to: Micros
-  /** As of the latest assessment. */
+  /** The group's diagnosis entries that weren't `ok` at the latest assessment. */
   problems: readonly Entry[] = []
-  /** Undefined while there is an obstacle, and from an input until the next assessment. */
+  /** Undefined while a problem holds up the group, and from an input until the next assessment. */
   outcome: Outcome | undefined
   /** Whether etcd's data was replaced, as by a snapshot. */
   isRestored = false
-  /** How many Jobs its CronJobs have started. */
+  /** How many Jobs have been started by the CronJobs that the group wrote. */
   scheduledCount = 0
-  /** When it last settled. */
   settledAt: Micros = 0
-  /** The latest rule of each kind and workload that a component has followed. */
+  /** The latest rule that a component applied, such as a rollout's maxSurge limit, by rule kind and workload. */
   readonly rules = new Map<string, DecisionRule>()
   /** The first change that admission made to a new object. Undefined if it made none. */
   mutation: MutationItem | undefined
@@ -132,7 +132,7 @@ export class ActionGroup {
   readonly unfinished: Set<string>
   readonly isBesideFault: boolean
   #isHelmRunning = false
-  /** Whether the app has a cause of failures that no healing ends. */
+  /** Whether the latest diagnosis shows a problem in the user's app or DNS, which would explain failed visits. */
   #hasAlarm = false
   /** The pods that the user has deleted or killed since the latest assessment. */
   readonly hitPods: Pod[] = []
@@ -155,7 +155,7 @@ export class ActionGroup {
     return this.state !== 'settled'
   }
 
-  /** Whether a fault's harm goes on, or hasn't been assessed yet. */
+  /** Whether the group has an incident from which the cluster hadn't recovered at the latest assessment. */
   get isHealing(): boolean {
     return this.incident?.isOver === false
   }
@@ -167,7 +167,7 @@ export class ActionGroup {
     )
   }
 
-  /** Whether it has written an entry's object, or the entry had a problem because of it. */
+  /** Whether the group wrote the object of this diagnosis entry, or caused a problem in the entry. */
   isAbout(id: string): boolean {
     return this.changes.has(id) || this.touched.has(id) || this.incident?.hit.has(id) === true
   }
@@ -180,7 +180,7 @@ export class ActionGroup {
     return [...this.changes.values()].filter(({ verb }) => verbs.includes(verb))
   }
 
-  /** Undefined if no component has followed such a rule for the workload. */
+  /** Returns the latest rule of this kind that a component applied to the workload. Undefined if there is none. */
   ruleOf<Kind extends DecisionRule['kind']>(
     kind: Kind,
     workload: StatementSubject,
@@ -188,17 +188,17 @@ export class ActionGroup {
     return this.rules.get(`${kind} ${objectId(workload)}`) as RuleOf<Kind> | undefined
   }
 
-  /** Undefined unless the scheduler has left out nodes for a pod's constraints. */
+  /** The constraint, such as node affinity, for which the scheduler ruled out nodes. Undefined if there is none. */
   get constraint(): DecisionRule | undefined {
     return this.rules.get('constraint')
   }
 
-  /** Undefined unless a controller has removed a finished Job of the group's. */
+  /** The history limit or TTL for which a controller deleted a finished Job of the group. Undefined if none did. */
   get cleanup(): DecisionRule | undefined {
     return [...this.rules.values()].find(isCleanup)
   }
 
-  /** Notes what a component decided. Once settled, it follows only the workloads that it wrote. */
+  /** Records the rule that a component applied. A settled group records only rules that clean up its finished Jobs. */
   addDecision(step: CauseStep): void {
     const { decision, verb, object } = step
     if (verb === 'schedule' && object && this.changes.has(objectId(object))) this.scheduledCount++
@@ -213,7 +213,7 @@ export class ActionGroup {
       this.rules.set(id ? `${rule.kind} ${id}` : rule.kind, rule)
   }
 
-  /** Whether new problems at `time` follow from a settled group. */
+  /** Whether problems that appear at `time` are late consequences of this settled group, and should reopen it. */
   isAftermath(problems: readonly Entry[], time: Micros): boolean {
     if (this.obstaclesAmong(this.problems).length > 0) return true
     // Once a deleted pod has been replaced, its workload's next problem has another cause.
@@ -238,7 +238,7 @@ export class ActionGroup {
     this.outcome = undefined
   }
 
-  /** `pod` is the one that the command has hit, if any. */
+  /** `pod` is the command's target, such as a pod whose container it kills. Undefined for other commands. */
   addCommand(step: CauseStep, pod: Pod | undefined): void {
     this.command = step
     if (pod) this.hitPods.push(pod)
@@ -254,7 +254,7 @@ export class ActionGroup {
     const id = entryId(object)
     this.changes.set(id, mergeChanges(this.changes.get(id), change))
     if (change.step.actor === 'user') this.reversals.delete(id)
-    // Percentages come to other numbers of pods now.
+    // maxSurge and maxUnavailable can be percentages, so their recorded pod counts are outdated after a resize.
     if (change.wasResized) this.rules.delete(`rollingLimits ${id}`)
     const isDrained =
       this.changes.get(`node/${(object as Pod).spec?.nodeName}`)?.verb === 'cordoned'
@@ -262,19 +262,19 @@ export class ActionGroup {
     this.incident?.noteChange(change)
   }
 
-  /** A controller can need several writes to undo a change, and the first says the most. */
+  /** Keeps only the first reversal per object: a controller can need several writes, and the first explains most. */
   addReversal(reversal: Reversal): void {
     const id = entryId(reversal.object)
     if (!this.reversals.has(id)) this.reversals.set(id, reversal)
   }
 
-  /** Leaves an object that a later action has written to that action's result. */
+  /** Removes an object from this group's result, because a later action has written it and now reports on it. */
   cede(id: string): void {
     this.changes.delete(id)
     if (!this.isAbout(id)) this.unfinished.add(id)
   }
 
-  /** Follows a write of any actor. */
+  /** Keeps the group's copy of an object up to date after a write by any actor. */
   noteVersion(object: KubeObject, writtenAt: Micros, isGone: boolean): void {
     if (typeOf(object) === 'Pod' && this.isOpen) this.pods.set(keyOf(object), object as Pod)
     const known = this.changes.get(entryId(object))
@@ -292,7 +292,7 @@ export class ActionGroup {
       incident.visits.add(visit)
   }
 
-  /** Drops an effect that would also have happened without the group. `pod` is the one that was written. */
+  /** Adds an effect, unless it would also have happened without the group. `pod` is the pod that was written. */
   addEffect(effect: Effect, action: Action | undefined, pod?: Pod): void {
     const ids = effect.workloads.map(objectId)
     if (this.has(action)) for (const id of ids) this.unfinished.delete(id)
@@ -318,7 +318,7 @@ export class ActionGroup {
     this.problems = this.problemsIn(diagnosis)
     this.#touch(this.problems)
     this.#hasAlarm = appAlarms(diagnosis.entries).length > 0
-    // A deleted or killed pod is a fault too, although its workload then waits as after any change.
+    // Deleting or killing a pod starts an incident too, although its workload's entry shows only a normal wait.
     const hit = this.hitPods
       .splice(0)
       .filter(isPodActive)
@@ -335,7 +335,7 @@ export class ActionGroup {
     if (this.isOpen || !this.incident?.isOver) this.incident?.update(diagnosis, previous, changedAt)
   }
 
-  /** Moves an open group to its next state. `oldestVisit` is when the oldest unfinished one began. */
+  /** Moves an unsettled group to its next state. `oldestVisit` is when the oldest unfinished visit began. */
   conclude(outcome: Outcome | undefined, now: Micros, oldestVisit: Micros): void {
     this.outcome = outcome
     if (this.state === 'settled') return
@@ -351,7 +351,7 @@ export class ActionGroup {
     const end = Math.max(step.time, to)
     if (outcome.isPending || now < end + pause) return false
     if (now > end + aftermathMax) return true
-    // "Healed" comes only when the picture is green.
+    // Don't report "Healed" while the page still shows recently failed visits in red.
     const isRed = !this.#hasAlarm && incident?.isOver && incident.visits.hasRecentFailure(now)
     return !isRed && oldestVisit > end + settleTime
   }
@@ -368,7 +368,7 @@ export class ActionGroup {
     const isEarlier =
       this.#isAnothers(id) || this.#isAnothers(entry.via) || (this.isBesideFault && isHarm(entry))
     if (!isOwn && isEarlier && !this.#hasHit(entry)) return false
-    // Jobs start pods and autoscalers measure all the time, so only their first wait counts.
+    // Jobs start pods and autoscalers take measurements all the time, so only their first wait belongs to the group.
     const isPeriodic = type === 'autoscaler' || object?.kind.endsWith('Job')
     if (isPeriodic && !isAlarm(entry)) return this.isOpen ? isOwn : cause?.type === 'rescaling'
     if (isOwn || type === 'control-plane' || (this.command && isHarm(entry))) return true
@@ -379,7 +379,7 @@ export class ActionGroup {
       : originOf(before) !== originOf(entry)
   }
 
-  /** Whether its own fault has harmed an entry with which an earlier action wasn't done. */
+  /** Whether this group's fault has newly damaged a diagnosis entry that an earlier action was still changing. */
   #hasHit(entry: Entry): boolean {
     if (!(this.command ?? this.shellChange) || this.isBesideFault) return false
     const isNew = entryOf(this.earlier, entry.id)?.cause?.type !== entry.cause?.type
@@ -387,8 +387,8 @@ export class ActionGroup {
   }
 
   /**
-   * Returns the problems that keep the group from having an outcome. A machine may stay off, and a
-   * mistake in an object without pods, such as a Service, holds up no pod.
+   * Returns the problems that keep the group from having an outcome. A machine that stays off doesn't count, and
+   * neither does a mistake in an object without pods, such as a Service, because it holds up no pod.
    */
   obstaclesAmong(problems: readonly Entry[]): readonly Entry[] {
     const isAside = ({ type, object, counts, source }: Entry) =>
@@ -399,12 +399,12 @@ export class ActionGroup {
     )
   }
 
-  /** Whether an effect is another round of one of the group's problems, as in a crash loop. */
+  /** Whether an effect is on a workload that already has a problem, such as one more restart in a crash loop. */
   isRepeatedBy({ workloads }: Effect): boolean {
     return workloads.map(objectId).some((one) => this.problems.some(({ id }) => id === one))
   }
 
-  /** Whether an entry's workload had to make room for another of the group. */
+  /** Whether the scheduler preempted pods of the entry's workload, and the group didn't write that workload. */
   isPreempted({ id, via }: Entry): boolean {
     const victims = this.effects.of('ended', 'preempted').flatMap(({ workloads }) => workloads)
     return victims
@@ -425,14 +425,14 @@ export class ActionGroup {
       this.touched.add(entry.id)
       this.unfinished.delete(entry.id)
       if (entry.cause?.type === 'booting' && !entry.object) this.booted.add(machineOf(entry))
-      // Resuming a paused rollout leaves the template as it is.
+      // Resuming a paused rollout doesn't change the template, so only the old pods show that it is an update.
       const change = this.changes.get(entry.id)
       if (change?.verb === 'changed' && entry.counts?.old !== undefined) change.verb = 'updated'
     }
   }
 }
 
-/** Whether a kubelet has made room, and its Node only keeps the pressure condition for a while. */
+/** Whether a node has enough memory or disk again, and only keeps its pressure condition until a timer ends. */
 export const isRelieved = ({ type, wait }: Entry): boolean =>
   type === 'machine' && wait?.type === 'pressureEnd' && wait.until !== undefined
 
@@ -443,7 +443,7 @@ const isCleanup = ({ kind }: DecisionRule) => kind === 'historyLimit' || kind ==
 export const isScheduled = ({ type, wait }: Entry): boolean =>
   wait !== undefined && (type === 'autoscaler' || wait.type === 'schedule')
 
-/** Whether an effect is a Job's ordinary work, or another round of a problem that `earlier` had. */
+/** Whether an effect is a Job's ordinary work, or repeats a problem (a crash loop, say) that `earlier` had. */
 export function isRoutine(effect: Effect, earlier: Diagnosis | undefined): boolean {
   const { type, reason, controller, workloads } = effect
   if (reason === 'succeeded' || reason === 'failed') return true

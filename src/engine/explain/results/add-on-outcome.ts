@@ -1,4 +1,4 @@
-// What came of new workloads in a system namespace, which have neither entries nor effects.
+// The outcome of creating workloads in a system namespace, for which no diagnosis entries or effects exist.
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/workloads/pod-phase'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
@@ -9,7 +9,7 @@ import { repairOutcome } from './change-outcomes'
 import { isAddOn } from './changes'
 import type { Outcome } from './outcome'
 
-/** Undefined unless the action has created such a workload. */
+/** Undefined unless the action has created a workload in a system namespace. */
 export function addOnOutcome(
   group: ActionGroup,
   diagnosis: Diagnosis,

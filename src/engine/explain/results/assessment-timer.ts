@@ -1,15 +1,16 @@
-// When results look at the cluster. The times depend only on the run, so every replay has the same.
+// Schedules the assessments, in which `Results` diagnoses the cluster and updates the action groups. The times depend
+// only on the run, so they are the same in every replay.
 import { traitsOf } from '../../lab/diagnosis/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { ActionGroup } from './action-group'
 
-/** A burst of steps is assessed once, this long after its first. */
+/** A burst of steps in the cause record leads to one assessment, this long after its first step. */
 const burstDelay = millis(100)
-/** An open group is also assessed at this interval, because not every change is a step. */
+/** An unfinished action is also assessed at this interval, because the cause record misses some changes. */
 const interval = seconds(1)
-/** The interval during a long wait, which only a step can end. */
+/** The interval while all waits have deadlines. Their ends are recorded steps, which trigger an assessment anyway. */
 const waitInterval = seconds(30)
-/** The interval while a cause holds that a later request can end. */
+/** The interval while there is a problem that a later request can end. The cause record has no steps for requests. */
 const requestInterval = seconds(10)
 /** A diagnosis reads every pod. Each pod beyond the first hundred lengthens the pause between two. */
 const pausePerPod = millis(20)
@@ -52,7 +53,7 @@ export class AssessmentTimer {
     if (group.problems.some(({ cause }) => traitsOf(cause).endsByRequest))
       this.schedule(requestInterval)
     if (group.state !== 'working') return
-    // No step marks the end of a hook.
+    // The cause record has no step for the end of a lifecycle hook, so such a wait needs the short interval.
     const hasDeadlines = group.problems.every(
       ({ wait }) => !wait || (wait.until && (!wait.timer || wait.timer.at)),
     )

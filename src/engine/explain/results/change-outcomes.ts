@@ -1,4 +1,4 @@
-// What came of the user's writes: new workloads, a rollout, scaling, a drain or a deletion.
+// The outcome of the user's writes: new workloads, a rollout, scaling, a drain or a deletion.
 
 import type { Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
@@ -24,7 +24,7 @@ import { clusterWait, measurements } from './waits'
 
 const idOf = ({ object }: ActionChange) => entryId(object)
 
-/** Undefined if the action asked for no other pods, and deleted nothing. */
+/** Undefined unless the action created, updated or scaled a workload, cordoned a node, or deleted something. */
 export function changeOutcome(
   group: ActionGroup,
   diagnosis: Diagnosis,
@@ -36,7 +36,7 @@ export function changeOutcome(
   const rollouts = workloads('updated', 'restarted', 'rolled-back')
   const drain = drainOutcome(group, diagnosis, facts)
   if (drain) return drain
-  // An upgrade often comes with a new Job, which isn't its point.
+  // An upgrade often creates a Job too, but the result should be about the rollout.
   if (rollouts[0] && created.every(({ object }) => isBatch(object)))
     return { ...rolloutOutcome(group, rollouts, diagnosis), counted: rollouts.map(idOf) }
   if (created[0])
@@ -48,7 +48,7 @@ export function changeOutcome(
   return deletion && { ...deletion, statements: [...deletion.statements, ...added] }
 }
 
-/** A workload's remark can say why a deleted pod doesn't return. */
+/** A remark on a workload's diagnosis entry can explain why a deleted pod isn't replaced. */
 const isAboutPods = (remark: Statement) => 'entry' in remark && remark.entry.counts !== undefined
 
 const isBatch = ({ kind }: KubeObject) => kind === 'Job' || kind === 'CronJob'
@@ -60,7 +60,7 @@ function completionOf(object: KubeObject): string | null | undefined {
   return phase === 'Succeeded' ? containerStatuses?.[0]?.state?.terminated?.finishedAt : undefined
 }
 
-/** Names the action's workloads that work, beside those that don't. Undefined unless it has both. */
+/** If some of the action's workloads fail and others work, names those that work. Otherwise undefined. */
 export function contrastOf(group: ActionGroup, diagnosis: Diagnosis): MaybeStatement {
   const all = group.changesBy('created', 'updated')
   const entryFor = (one: ActionChange) => entryOf(diagnosis, idOf(one))
@@ -105,7 +105,7 @@ function creationOutcome(
   const tries = job && triesStatement({ job, retryAt: undefined }, facts.now)
   const jobCounts = job && ({ kind: 'jobCounts', ...jobCountsOf(job) } as const)
   if (tries) return { type: 'cause', opening: tries, statements: [jobCounts], tone: 'warn' }
-  // A finished Job has no share in the ready pods.
+  // The sentence that counts the ready pods doesn't name workloads without any, such as a finished Job.
   const running = created.filter((_, at) => counts[at]?.ready)
   const workloads = (running[0] ? running : created).map(subjectOf)
   const count = counts.reduce((sum, one) => sum + (one?.ready ?? 0), 0)
@@ -171,7 +171,7 @@ function scalingOutcome(
     }
     if (step.actor === 'user') return [{ kind: 'scaled', ...range }]
     if (group.reversals.has(entryId(object))) return []
-    // An autoscaler's figures explain only its latest step.
+    // The metrics that an autoscaler recorded explain only its latest scaling step, not the whole change.
     const from = replicasOf(writeOf(step)?.before) ?? 0
     const last = { ...range, from, decision: step.decision }
     if (from === range.from) return [{ kind: 'autoscaled', ...last }]
@@ -190,7 +190,7 @@ function scalingOutcome(
   }
 }
 
-/** For what works again, although the action didn't ask for other pods. Undefined if nothing does. */
+/** The outcome of an action that made something work again, as by adding a missing Secret. Otherwise undefined. */
 export function repairOutcome(group: ActionGroup, diagnosis: Diagnosis): Outcome | undefined {
   const hasInput = group.changes.size > 0 || group.command
   const isDisrupted = group.effects.all.some(
@@ -208,7 +208,7 @@ export function repairOutcome(group: ActionGroup, diagnosis: Diagnosis): Outcome
   const opening = hasInput && timed(workloads[0] ? 'Running' : 'Updated', group)
   const images = standInImagesOf(workloads)
   const statements = [{ kind: 'worksNow', subjects, hasKinds: true, images } as const]
-  // A rollout that goes on began earlier, so the result has only a part of its pods.
+  // A rollout that the repair unblocked began before this action, so its pods aren't listed as effects.
   const resumed = group.effects.all.filter(({ reason }) => reason === 'template')
   const counted = resumed.flatMap((one) => one.workloads.map(objectId))
   return { type: 'running', ...opening, statements, counted, tone: 'good' }

@@ -36,7 +36,7 @@ export interface ActionChange {
   verb: Verb
   /** The latest version that was stored. */
   object: KubeObject
-  /** The version that the action itself stored last. */
+  /** The version that the action's own last write stored, without later writes by controllers. */
   readonly written: KubeObject
   /** The time of the latest write, by any actor. */
   writtenAt: Micros
@@ -48,7 +48,7 @@ export interface ActionChange {
   readonly step: CauseStep
 }
 
-/** Returns the id that an object's entry has, or would have. A custom kind includes its group. */
+/** Returns the id that an object's diagnosis entry has, or would have. A custom kind includes its API group. */
 export const entryId = (object: KubeObject): string =>
   objectId({ ...nameOf(object), kind: typeOf(object) })
 

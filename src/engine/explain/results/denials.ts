@@ -1,4 +1,4 @@
-// States a request of the user that was Forbidden: by the authorizer, with the nearest binding, or by a quota.
+// Explains a Forbidden request of the user: which RBAC binding came closest to allowing it, or which quota refused it.
 import type { KubeObject } from '../../api/object'
 import type { UserInfo } from '../../api/rbac/access'
 import { explainDenial, type RefusedRequest } from '../../api/rbac/explain'
@@ -11,7 +11,7 @@ import { type MaybeStatement, type Statement, statementsOf } from '../statements
 const quotaPattern =
   /forbidden: (?:exceeded|failed) quota: ([^,:]+)(?:.* limited: (\S+)|: must specify (\S+))/
 
-/** Empty for any other refusal, such as that of an admission policy, whose own message says why. */
+/** Empty unless the authorizer or a quota refused. Other refusals, as by an admission policy, explain themselves. */
 export function denialsOf(
   { object, detail }: CauseStep,
   objects: () => readonly KubeObject[],
@@ -40,7 +40,7 @@ function nearestOf(request: RefusedRequest, objects: readonly KubeObject[]): May
   return { kind: 'roleLacksRule', ...request, binding: nameOf(binding), role }
 }
 
-/** It leaves out the bindings that every user has through a system group. */
+/** Returns the first binding that applies to the user, ignoring those for groups such as `system:authenticated`. */
 function ownBinding(user: UserInfo, scopes: readonly string[], objects: readonly KubeObject[]) {
   const policy = policyOf(objects)
   return scopes

@@ -1,4 +1,4 @@
-// The group that the narrator shows, and an earlier one whose healing goes on behind it.
+// Keeps the action group that the narrator shows, and an earlier, hidden one whose incident may still be going on.
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
@@ -7,18 +7,18 @@ import { continuesHealing, sharesResult, unfinishedIds } from './own-facts'
 
 interface Sources {
   now(): Micros
-  /** As of the latest assessment. Undefined before the first. */
+  /** Returns the diagnosis of the latest assessment. Undefined before the first. */
   diagnosis(): Diagnosis | undefined
   hasRecentFailure(time: Micros): boolean
 }
 
 export class Groups {
   readonly #sources: Sources
-  /** Undefined before the first action. */
+  /** The group that the narrator shows. Undefined before the first action. */
   front: ActionGroup | undefined
-  /** When that took its place. */
+  /** When the narrator began to show the `front` group. */
   shownAt: Micros = 0
-  /** Undefined unless an unrelated action began during a healing. */
+  /** A group that was hidden during its incident, because an unrelated action began. Undefined if there is none. */
   behind: ActionGroup | undefined
 
   constructor(sources: Sources) {
@@ -34,8 +34,8 @@ export class Groups {
   }
 
   /**
-   * Whether a request that was blocked at `time` has the result line. It loses that to the next input,
-   * and after a while to a result that wasn't finished or had a fresh loss.
+   * Whether the result line shows a request that was blocked at `time`. The next input replaces that request. After
+   * `readingTime`, so does the front group, if it was unfinished or had just lost a pod or a claim.
    */
   yieldsTo(time: Micros): boolean {
     if (!this.front) return true
@@ -45,7 +45,7 @@ export class Groups {
     return !hasNews || this.#sources.now() < time + readingTime
   }
 
-  /** Returns the group that an input belongs to, which is then in front. */
+  /** Returns the group that an input belongs to, and makes it the one that the narrator shows. */
   forInput(step: CauseStep): ActionGroup {
     const diagnosis = this.#sources.diagnosis()
     if (this.front && sharesResult(this.front, step, diagnosis)) return this.front
@@ -53,7 +53,7 @@ export class Groups {
     return healing?.isOpen ? this.#show(healing) : this.begin(step, healing)
   }
 
-  /** Begins a group for what has happened without an input. It goes on with a healing that was stuck. */
+  /** Begins a group for a change without a user input. It takes over the incident of a group that was stuck. */
   beginUnasked(step: CauseStep): ActionGroup {
     return this.begin(
       step,
@@ -61,7 +61,7 @@ export class Groups {
     )
   }
 
-  /** `healing` is the settled group whose healing the new one goes on with. */
+  /** `healing` is a settled group whose unfinished incident the new group takes over. */
   begin(step: CauseStep, healing?: ActionGroup): ActionGroup {
     const diagnosis = this.#sources.diagnosis()
     const others = this.all.filter((one) => one !== healing)
@@ -76,12 +76,12 @@ export class Groups {
     return this.#show(group)
   }
 
-  /** Shows a healing that has settled meanwhile. If that has to wait, returns for how long. */
+  /** Shows the hidden group again once it has settled. If it is too early for that, returns the time left. */
   returnToHealing(): Micros | undefined {
     const { front, behind } = this
     if (!front || !behind || behind.isOpen || front.isOpen) return undefined
     const delay = front.settledAt + readingTime - this.#sources.now()
-    // A healing that was stuck before has had its turn, and only waits for a repair.
+    // If the hidden group settled as stuck before it was hidden, the user has seen that, so it isn't shown again.
     const isNews = behind.settledAt > this.shownAt
     if (isNews && delay > 0) return delay
     if (isNews) this.#show(behind)

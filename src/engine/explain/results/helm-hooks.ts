@@ -14,7 +14,7 @@ function hookEventsOf({ kind, metadata }: KubeObject): readonly string[] {
   return events ? events.split(',').map((event) => event.trim().toLowerCase()) : []
 }
 
-/** States the hook that the group has written last. Undefined if it has none. */
+/** Returns a statement about the last Helm hook that the latest action wrote. Undefined if it wrote none. */
 export function hookStatement({ changes, step }: ActionGroup): MaybeStatement {
   const change = [...changes.values()].findLast(({ object }) => hookEventsOf(object)[0])
   if (!change || change.step.action !== step.action) return undefined

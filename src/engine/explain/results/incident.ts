@@ -6,20 +6,20 @@ import { typeOf } from '../references/object-type'
 import { type ActionChange, entryId, isRolloutVerb } from './changes'
 import type { VisitTally } from './visit-tally'
 
-/** The time from a fault's first harm until the cluster is whole again. It can span several actions. */
+/** The time from the first damage by a fault until the cluster has recovered. It can span several actions. */
 export class Incident {
   readonly from: Micros
-  /** The ids of the entries that it has harmed. */
+  /** The ids of the diagnosis entries that the fault has damaged. */
   readonly hit = new Set<string>()
-  /** Those of them that were stuck for a mistake before. */
+  /** The ids in `hit` whose entries were already stuck because of a user's mistake, such as a wrong image. */
   readonly #mistaken = new Set<string>()
-  /** Those of them that are pods without a controller. An operator's pods have entries too. */
+  /** The ids in `hit` of pods without a controller. The id alone isn't enough: an operator's pods have entries too. */
   readonly barePods = new Set<string>()
   readonly inactiveRoles = new Set<string>()
   readonly visits: VisitTally
-  /** The entries that are harmed, as of the latest assessment. */
+  /** The diagnosis entries that were still damaged at the latest assessment. */
   harm: readonly Entry[] = []
-  /** When the harm ended, unless there is some. */
+  /** When the damage ended. The value isn't final while `harm` has entries. */
   to: Micros
   hadElection = false
   /** Whether the user, and not Kubernetes, ended some of the harm. */
@@ -34,7 +34,7 @@ export class Incident {
     return this.harm.length === 0
   }
 
-  /** Without the user's help, a pod on a lost node would be replaced later, or never. */
+  /** Sets `isHelped` if the user's write speeds up the replacement of a lost node's pods, as by deleting the Node. */
   noteChange({ object, verb }: ActionChange): void {
     const node = typeOf(object) === 'Node' ? object.metadata.name : (object as Pod).spec?.nodeName
     const isRemoval = verb === 'deleted' || verb === 'evicted'
@@ -50,7 +50,7 @@ export class Incident {
     )
   }
 
-  /** `time` is that of the latest change in the cluster. */
+  /** `time` is when the cluster last changed. */
   update(diagnosis: Diagnosis, previous: Diagnosis | undefined, time: Micros): void {
     const isRepaired = (id: string) =>
       entryOf(previous, id)?.state === 'stuck' && entryOf(diagnosis, id)?.state !== 'stuck'

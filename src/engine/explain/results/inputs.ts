@@ -16,7 +16,7 @@ import { type ActionChange, replicasOf } from './changes'
 
 export const subjectOf = ({ object }: ActionChange): StatementSubject => nameOf(object)
 
-/** Returns deleted objects, the user's own workloads first. */
+/** Returns the deleted objects: workloads first, and objects that have a controller last. */
 export function deletedSubjects(changes: readonly ActionChange[]): Subjects {
   const rank = ({ object }: ActionChange) =>
     controllerOf(object) ? 2 : WORKLOAD_TYPES.includes(object.kind ?? '') ? 0 : 1
@@ -54,7 +54,7 @@ export function inputOf({ changes, command, shellChange, step }: ActionGroup): S
   return { kind: 'wrote', writes }
 }
 
-/** Undefined if the change's verb says enough. */
+/** Describes a single write in detail, such as the label that it added. Undefined if its verb is enough. */
 function singleWrite(change: ActionChange): Statement | undefined {
   const { verb, written, before = written } = change
   const object = subjectOf(change)

@@ -1,4 +1,4 @@
-// What the result line says about a group that has no outcome yet, or is stuck.
+// The result line's statements while an action is still in progress or stuck, and so has no outcome.
 
 import { writeOf } from '../../client/causes'
 import { commandRoles } from '../../lab/commands/command-roles'
@@ -20,13 +20,13 @@ import { routesOf } from './routes'
 import { absenceOf, faultSurprises, isStillAbsent } from './surprises'
 import { openInitContainer } from './waits'
 
-/** The parts that need the cluster's objects, as of the latest assessment. */
+/** The statements that are computed from the cluster's objects, which happens only at each assessment. */
 export interface InterimNotes {
   readonly statements: readonly MaybeStatement[]
   readonly losses: readonly MaybeStatement[]
   readonly absence: MaybeStatement
   readonly reversal: MaybeStatement
-  /** Undefined unless one of the group's Jobs has failed tries. */
+  /** Undefined unless a Job that the action affects has failed at least once. */
   readonly tries: JobTries | undefined
 }
 
@@ -61,7 +61,7 @@ interface Situation {
   readonly diagnosis: Diagnosis
   readonly now: Micros
   readonly notes: InterimNotes | undefined
-  /** In the order of the problem line. */
+  /** What is wrong now, in the order in which the problem line lists it. */
   readonly alarms: readonly Alarm[]
 }
 
@@ -73,7 +73,7 @@ export function interimOf(
   const problems = group.problemsIn(diagnosis)
   const obstacles = group.obstaclesAmong(problems)
   const isWrite = changes.size > 0 && writeOf(step) !== undefined
-  // What a fault or a repair has done to its machine is the action itself.
+  // After a fault or a repair, the machine's new state describes the action, so it goes in the result line.
   const machines = problems.filter(({ type }) => type === 'machine')
   const isRepair = step === command && commandRoles[step.verb as LabCommand['type']] === 'repair'
   const machine =
@@ -92,7 +92,7 @@ export function interimOf(
   const progress = isAlarmed || tries ? [] : progressOf(group, diagnosis, now)
   const isWhole =
     incident?.isOver && obstacles.length === 0 && !progress[0] && !group.churn.unreplacedIds[0]
-  // The problem line has room for one cause, and Kubernetes works on the others meanwhile.
+  // The problem line shows only one cause. If that one is stuck, the result line adds what Kubernetes is still fixing.
   const coming =
     alarms[0]?.entry.state === 'stuck' &&
     alarms.find(({ entry }) => entry.counts && entry.wait && problems.includes(entry))
@@ -104,7 +104,7 @@ export function interimOf(
   ])
   const hasInput = changes.size > 0 || command || group.release
   const [rollout, otherRollout] = [...changes.values()].filter(({ verb }) => isRolloutVerb(verb))
-  // Without an input, what is wrong is also what has happened.
+  // If the user did nothing and no pod was affected, the result line reports the first problem instead.
   const alarm =
     !hasInput &&
     !group.effects.all.some(({ type }) => type !== 'joined' && type !== 'left') &&

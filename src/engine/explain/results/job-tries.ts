@@ -1,4 +1,4 @@
-// States how often a failing Job has tried, and which of its limits ends that.
+// Reports how often a failing Job has tried, and whether backoffLimit or activeDeadlineSeconds stops it.
 import type { Job } from '../../api/generated/batch-v1'
 import { keyOf } from '../../api/object'
 import { isWorkQueue, successesNeeded } from '../../api/workloads/job-goal'
@@ -17,10 +17,10 @@ export interface JobTries {
   readonly retryAt: Micros | undefined
 }
 
-/** Undefined unless the entry is a Job's, or that of a CronJob which has one. */
+/** Returns the entry's Job, or its CronJob's newest Job, with the next retry. Undefined if there is no such Job. */
 export function triesOf(entry: Entry, facts: Facts): JobTries | undefined {
   const owner = entry.object?.kind.endsWith('Job') ? objectOf<Job>(entry, facts) : undefined
-  // A CronJob's Jobs have their scheduled times in their names.
+  // A CronJob's Jobs have their scheduled times in their names, so the greatest name is the newest Job's.
   const job =
     owner &&
     (facts.objects
@@ -38,7 +38,7 @@ export function jobCountsOf(job: Job): JobCounts {
   return { workload: nameOf(job), done, needed, isQueue: isWorkQueue(spec) }
 }
 
-/** Undefined if no try has failed, or if another rule than these limits decides. */
+/** Undefined if no try has failed, or if a rule other than backoffLimit and activeDeadlineSeconds decides. */
 export function triesStatement(
   { job, retryAt }: Omit<JobTries, 'id'>,
   now: Micros,

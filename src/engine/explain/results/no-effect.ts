@@ -1,4 +1,4 @@
-// Says why a write has started and stopped no pod, where a newcomer expects that it does.
+// Explains why a write started or stopped no pod, in the cases in which a newcomer would expect it to.
 
 import type { DaemonSet, ReplicaSet } from '../../api/generated/apps-v1'
 import type { CronJob } from '../../api/generated/batch-v1'
@@ -31,13 +31,13 @@ import type { ActionChange } from './changes'
 import { subjectOf, taintsOnlyIn } from './inputs'
 import { externalAddressOf, sharesOf } from './routes'
 
-/** What pods were spared, and why. `restarted` is for a change that can matter to a running pod. */
+/** Why no pod changed. `spared` completes "No pod was …": `restarted` if the change can matter to running pods. */
 interface Reason {
   readonly spared?: 'affected' | 'restarted'
   readonly sentences: readonly string[]
 }
 
-/** Returns nothing if the change needs no explanation. `it` begins a sentence about the object. */
+/** Returns a falsy value if no explanation is needed. `it` names the object in a sentence: `It`, `The Service`. */
 type Rule = (change: ActionChange, facts: Facts, it: string) => Reason | string | false | undefined
 
 const noPod = (...sentences: string[]): Reason => ({ spared: 'affected', sentences })
@@ -205,7 +205,7 @@ const usesOf = ({ object }: ActionChange, pods: readonly Pod[]) =>
     .flatMap(({ spec }) => [...podSpecReferences(spec, [])])
     .filter(({ type, name }) => type === object.kind && name === object.metadata.name)
 
-/** Undefined unless pods still have the old data of a changed ConfigMap or Secret. */
+/** Reports that pods still use the old data of a changed ConfigMap or Secret. Undefined if none do. */
 export function oldConfiguration(group: ActionGroup, objects: IndexedObjects): MaybeStatement {
   for (const change of group.changesBy('changed')) {
     const { metadata, data } = change.object as ConfigMap
@@ -221,7 +221,7 @@ export function oldConfiguration(group: ActionGroup, objects: IndexedObjects): M
   return undefined
 }
 
-/** Returns a running pod's image, if a command has loaded or pushed it. */
+/** Returns the image that the command loaded or pushed, if a running pod already uses that name and tag. */
 function resentImage(command: ActionGroup['command'], objects: IndexedObjects): string | undefined {
   const detail = command?.detail as LabCommand | undefined
   if (detail?.type !== 'setImageTag' || !detail.source) return undefined
@@ -234,7 +234,7 @@ function resentImage(command: ActionGroup['command'], objects: IndexedObjects): 
     .find((image) => tagged(image) === tagged(detail.image))
 }
 
-/** For a group without effects. */
+/** Returns the statements for an action that had no effect on pods: that no pod changed, and why. */
 export function noEffectOf(
   { changes, reversals, pods, command }: ActionGroup,
   facts: Facts,
@@ -248,7 +248,7 @@ export function noEffectOf(
     return own ? { ...own, object: subjectOf(change) } : []
   })
   const verb = reason ? reason.spared : command ? 'restarted' : 'affected'
-  // Effects leave out finished pods, and those of the system.
+  // Effects don't cover finished pods or system pods. If one of those changed, the sentence can't claim "No pod".
   const isOwnOnly = [...pods.values()].some(
     (one) => !isPodActive(one) || isSystemNamespace(one.metadata.namespace),
   )

@@ -3,29 +3,29 @@ import type { Finish } from '../statements/action-kinds'
 import type { MaybeStatement, Statement } from '../statements/statement'
 import type { Period } from './phases'
 
-/** What the result line says around its three accounts. */
+/** The main statements of a result, to which those about pods, waits and requests are added later. */
 export interface Summary {
-  /** The first words of `lab result`. Undefined if those are the headline's. */
+  /** The sentence with which `lab result` begins. Undefined if it begins with the headline. */
   readonly opening?: Statement | undefined
   readonly statements: readonly MaybeStatement[]
-  /** The workloads whose pods the statements count, which implies the pods that they added or ended. */
+  /** The ids of the workloads whose pods the statements count. Their added and ended pods need no extra sentence. */
   readonly counted?: readonly string[]
 }
 
-/** What came of an action, apart from the present problems and the accounts. */
+/** How an action ended, without the current problems and the statements about pods, waits and requests. */
 export interface Outcome extends Summary {
   readonly type: OutcomeType
-  /** The duration in the opening. Undefined if it has none. */
+  /** The period whose length the opening gives, as in `Scaled after 3 s.` Undefined if it gives none. */
   readonly period?: Period
-  /** Say that no pod was affected, once the group has settled. */
+  /** The statements that no pod was affected, and why. They are shown only once the result is final. */
   readonly noEffect?: readonly Statement[] | undefined
-  /** `good` still has to be earned: see `tone.ts`. */
+  /** `good` is only a proposal: `toneOf` makes the result green only if nothing else is wrong. */
   readonly tone: 'good' | 'plain' | 'warn'
-  /** See `ActionReport`. */
+  /** Whether the result names something that a working app lacks, such as an external address. */
   readonly hasRemark?: boolean
-  /** True if the statements only name the inputs, so that the lack of an effect needs words. */
+  /** True if the statements only repeat what the user did, so the result must add why nothing happened. */
   readonly isUnexplained?: true
-  /** True if pods are still stopping or being evicted, and the action isn't done before. */
+  /** True if the action isn't finished although no problem holds it up, as while pods are stopping or evicted. */
   readonly isPending?: boolean
 }
 

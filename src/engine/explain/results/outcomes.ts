@@ -1,4 +1,5 @@
-// What came of a group that has no obstacle left. Its inputs choose the opening, and its effects follow.
+// Computes the outcome of an action group that no problem holds up any more. What the user did determines the first
+// sentence, such as `Scaled after 3 s.`, and the effects on pods follow.
 
 import type { LabCommand } from '../../lab/commands/commands'
 import { alarmsOf, appAlarms, machineOf } from '../../lab/diagnosis/alarms'
@@ -45,7 +46,7 @@ export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts
   return { ...outcome, type: 'noEffect', statements, noEffect }
 }
 
-/** Undefined unless the group has one of the usual openings. */
+/** The outcome of a recovery, a workload change, a machine's change, an add-on or a repair. Otherwise undefined. */
 function askedOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
   const incident = incidentOutcome(group, diagnosis, facts)
   const change = changeOutcome(group, diagnosis, facts)
@@ -61,7 +62,7 @@ function askedOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): O
   )
 }
 
-/** For any other group: what Kubernetes did, or that it did nothing. */
+/** The fallback outcome, which reports what Kubernetes did to pods, or that it did nothing. */
 function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, routes: RouteStatements): Outcome {
   const { effects, changes, command, cleanup } = group
   const statements = remarksOf(group, diagnosis)
@@ -93,7 +94,7 @@ function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, routes: RouteSt
   }
 }
 
-/** Undefined unless Helm has written a later revision of a release. */
+/** Names the revision that Helm has written. Undefined without Helm, and for a release's first revision. */
 function revisionOf({ release }: ActionGroup): MaybeStatement {
   return (
     release &&
@@ -101,7 +102,7 @@ function revisionOf({ release }: ActionGroup): MaybeStatement {
   )
 }
 
-/** Undefined while there is harm, and if nothing has healed, as when the user removed what was hit. */
+/** The outcome of a recovery. Undefined during the incident, and if nothing recovered, as when the app was deleted. */
 function incidentOutcome(
   group: ActionGroup,
   diagnosis: Diagnosis,
@@ -112,15 +113,16 @@ function incidentOutcome(
   const { from, to, hit, visits } = incident
   const isRepair = step.actor === 'user' || (step === shellChange && step.time > from)
   const isHelped = incident.isHelped && isRepair
-  // What has lost a pod for good hasn't healed.
+  // Don't report "Healed" if a pod without a controller is gone for good.
   if ([...incident.barePods].some((id) => !entryOf(diagnosis, id) && !changes.has(id)))
     return { type: 'effect', statements: [], tone: 'warn' }
   const isRemoved = (id: string) => changes.has(id) && !entryOf(diagnosis, id)?.counts?.wanted
   const workloads = [...hit].filter((id) => !/^(service\/|dns$)/.test(id))
   if (workloads[0] && workloads.every(isRemoved)) return undefined
-  // A workload can be `ok` without the pod that it has lost, as a DaemonSet is after a taint.
+  // Don't report "Healed" if a deleted pod wasn't replaced. Its workload can still be `ok`, as a DaemonSet after a
+  // taint.
   if (group.churn.unreplacedIds.some((id) => hit.has(id) && !changes.has(id))) return undefined
-  // A lost machine often takes a DNS pod along, which the user's app may never notice.
+  // A lost machine often ran a DNS pod. If nothing else was damaged, report on the machine and not on a recovery.
   const isUnhurt = !group.effects.all[0] && visits.failedCount === 0
   if (isUnhurt && hit.size === 1 && hit.has('dns') && machineOutcome(group, diagnosis, facts))
     return undefined

@@ -1,4 +1,5 @@
-// The rule "a result has only its own facts": which inputs share a result, and what is another's.
+// Keeps one action's consequences out of another's result: decides which inputs share a result, and which diagnosis
+// entries still belong to earlier actions.
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { writeOf } from '../../client/causes'
@@ -11,7 +12,7 @@ import { workloadOf } from '../effects/cause-search'
 import { type ActionGroup, isScheduled } from './action-group'
 import { entryId, isAddOn } from './changes'
 
-/** Whether an input can break or repair something: it acts on a machine, the system or a pod's life. */
+/** Whether an input can be a fault or a repair: a command, a pod's removal, or a write to a Node or system object. */
 function isFaultOrRepair(step: CauseStep): boolean {
   const { verb, object } = step
   if (!writeOf(step)) return true
@@ -34,7 +35,7 @@ const isRepaired = (diagnosis: Diagnosis | undefined, { step }: ActionGroup) =>
       (type === 'machine' || type === 'control-plane' || source?.type !== 'object'),
   )
 
-/** Returns the id of the entry that a step has written. Empty if it is no write. */
+/** Returns the diagnosis id of the object that a step wrote, or of a pod's workload. Empty if it is no write. */
 function writtenId(step: CauseStep): string {
   const write = writeOf(step)
   const object = (write?.after ?? write?.before) as KubeObject | undefined
@@ -43,8 +44,8 @@ function writtenId(step: CauseStep): string {
 }
 
 /**
- * Whether an input goes on with a healing that hasn't ended: a further fault, a repair, or a write to
- * what is harmed. A fault after the last repair starts a new group.
+ * Whether an input belongs to a group's unfinished incident: a further fault, a repair, or a write to a damaged object.
+ * A fault after the last repair starts a new group.
  */
 export function continuesHealing(
   group: ActionGroup,
@@ -52,7 +53,8 @@ export function continuesHealing(
   diagnosis: Diagnosis | undefined,
 ): boolean {
   if (!group.isHealing) return false
-  // No write makes up for a missing part of the control plane, and a mistake is no harm of the fault.
+  // Whether the step writes an object that the fault has damaged. An object that only waits for the control plane
+  // doesn't count, because no write can fix that. Neither does one whose problem is a mistake in a manifest.
   const isHarmed = !!group.incident?.harm.some(
     ({ id, via, source }) =>
       id === writtenId(step) && via !== 'control-plane' && source?.type !== 'object',
@@ -62,7 +64,7 @@ export function continuesHealing(
   return isFaultOrRepair(step) || isHarmed
 }
 
-/** Whether an input joins a group. Any other gets its own result. */
+/** Whether an input joins an existing action group, and so shares its result. */
 export function sharesResult(
   group: ActionGroup,
   step: CauseStep,
@@ -77,7 +79,8 @@ export function sharesResult(
   if (group.hasHealedPods) return false
   if (actor !== 'horizontal-pod-autoscaler' && group.has(action)) return true
   if (group.incident) return continuesHealing(group, step, diagnosis)
-  // The waits of an autoscaler and a CronJob come after their app runs, and can take minutes.
+  // A group that only waits for an autoscaler or a CronJob takes no more inputs: its app runs, and that can take
+  // minutes.
   const waiting = group.problems.filter(({ wait }) => wait)
   if (waiting.length > 0 && waiting.every(isScheduled)) return false
   const areMachinery = isFaultOrRepair(step) && isFaultOrRepair(group.step)
@@ -87,8 +90,8 @@ export function sharesResult(
 }
 
 /**
- * Returns the ids of what earlier actions still cause when a group begins. Their waits and effects
- * aren't the group's, unless it acts on them too.
+ * Returns the ids of the diagnosis entries that earlier actions are still changing when a new group begins. Their waits
+ * and effects aren't part of the new group's result, unless it acts on them too.
  */
 export function unfinishedIds(
   diagnosis: Diagnosis | undefined,

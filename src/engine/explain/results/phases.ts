@@ -1,4 +1,4 @@
-// Records what holds up the user's actions, for the timeline's phases and a result's account of time.
+// Records what the user's actions wait for, for the timeline's phases and for a result's sentences about time.
 
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { phaseTones } from '../../lab/diagnosis/phases'
@@ -15,25 +15,25 @@ import { type PhaseWait, waitOf } from './waits'
 const spansMax = 1000
 const phasesMax = 200
 const longWaitMin = seconds(10)
-/** A phase goes on after a shorter gap, as between a Job's pods. */
+/** Two phases with the same label are merged if the gap between them is shorter, as between a Job's pods. */
 const pauseMax = seconds(2)
 /** A timer counts as having run out this long before its end, because timestamps have whole seconds. */
 const expiryTolerance = seconds(1.5)
 
-/** A duration. `rest` is what fills the parts of it in which the diagnosis has no wait. */
+/** A time range. `rest` is the wait to report for those parts of it in which the diagnosis shows no wait. */
 export interface Period {
   readonly from: Micros
   readonly to: Micros
   readonly rest?: NamedWait | undefined
 }
 
-/** A time with one wait. */
+/** A stretch of time during which the action waited for one thing. */
 interface Span {
   readonly from: Micros
   readonly wait: PhaseWait | undefined
-  /** When its timer runs out. Undefined if none is running. */
+  /** When the wait's timer expires. Undefined if no timer is running. */
   at?: Micros | undefined
-  /** How often one has. */
+  /** How often the wait's timer has expired during this span. */
   expiryCount: number
 }
 
@@ -72,7 +72,7 @@ export class ActionPhases {
     if (wait?.at !== undefined && !isOver(wait.at)) span.at = wait.at
   }
 
-  /** Adds up a period's waits by purpose and setting. A timer that hasn't run out explains nothing. */
+  /** Adds up a period's waits by purpose and setting. A setting whose timer never expired isn't named. */
   spentIn({ from, to, rest }: Period): readonly SpentWait[] {
     const spans: readonly Span[] = [{ from: 0, wait: undefined, expiryCount: 0 }, ...this.#spans]
     const parts = spans.flatMap(({ from: start, wait = rest, at, expiryCount }, index) => {
@@ -84,7 +84,7 @@ export class ActionPhases {
     return [...groupBy(parts, ({ purpose }) => purpose).values()]
       .flatMap((alike) => {
         const totals = [...groupBy(alike, ({ setting }) => setting).values()].map(sumOf)
-        // The moments before and after a timer belong to the longest wait with its purpose.
+        // Short waits, such as the moments before and after a timer, are added to the longest wait with their purpose.
         const [longest, ...others] = totals.sort((a, b) => b.micros - a.micros)
         const brief = others.filter(({ micros }) => micros < namedWaitMin)
         const main = { ...longest!, micros: sumOf([longest!, ...brief]).micros }
@@ -100,7 +100,7 @@ const sumOf = (parts: readonly SpentWait[]): SpentWait => ({
   expiryCount: parts.reduce((sum, { expiryCount }) => sum + expiryCount, 0),
 })
 
-/** The long waits can follow a headline. The others, and the settings of several, are under More. */
+/** Long waits can be in the result line. Short ones, and the settings behind several waits, appear under "More". */
 export function waitStatements(spent: readonly SpentWait[]): readonly MaybeStatement[] {
   const totals = [...groupBy(spent, ({ purpose }) => purpose).values()].map((alike) =>
     alike[1] ? { ...sumOf(alike), setting: undefined } : alike[0]!,

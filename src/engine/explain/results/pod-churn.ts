@@ -1,4 +1,4 @@
-// Which pods and claims have ended and begun during a result, and the statements that follow from that.
+// Records which pods and claims were created and removed during an action, and reports losses and replacements.
 
 import type { PersistentVolumeClaim, Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
@@ -28,7 +28,7 @@ const claimKeysOf = ({ metadata, spec }: Pod): readonly string[] =>
     claim ? `${metadata.namespace}/${claim.claimName}` : [],
   )
 
-/** Whether a pod's end is for good. One that has finished its work, or left with its namespace, isn't. */
+/** Whether a pod without a controller has ended, other than by finishing or by the deletion of its namespace. */
 export const isLoss = (pod: Pod, { type, reason }: Effect): boolean =>
   type === 'ended' && !controllerOf(pod) && !/^(succeeded|failed|namespaceGone)$/.test(reason)
 
@@ -39,7 +39,7 @@ export class PodChurn {
   /** The pods without a controller that have ended, whichever action ended them. */
   readonly lostPods: Pod[] = []
   readonly removedClaims: PersistentVolumeClaim[] = []
-  /** When the latest of those was lost. */
+  /** When a pod or a claim was last added to `lostPods` or `removedClaims`. */
   lostAt: Micros = 0
   #stated: readonly KubeObject[] = []
   readonly #forgotten = new Set<KubeObject>()
@@ -72,12 +72,12 @@ export class PodChurn {
       .map(([id]) => id)
   }
 
-  /** Makes room in the result line for another action of the same result. */
+  /** Stops reporting the losses that were already shown, so that the result line has room for the next action. */
   forgetStatedLosses(): void {
     for (const lost of this.#stated) this.#forgotten.add(lost)
   }
 
-  /** A claim is lost once its volume is gone too. */
+  /** Reports the pods and claims that are gone for good. A deleted claim counts only once its volume is gone too. */
   losses(objects: IndexedObjects): readonly MaybeStatement[] {
     const isBack = (pod: Pod) => {
       const present = objects.get('Pod', keyOf(pod))
@@ -96,7 +96,7 @@ export class PodChurn {
     return [claims[0] && { kind: 'claimsLost', claims }, pods[0] && { kind: 'podsLost', pods }]
   }
 
-  /** `micros` is how long a healing took. It is undefined if the user has shortened that. */
+  /** Describes the replacement pods. `micros` is how long the recovery took, or undefined if the user sped it up. */
   replacements(
     healing: { readonly micros: Micros | undefined } | undefined,
     objects: IndexedObjects,
@@ -129,7 +129,7 @@ export class PodChurn {
     ]
   }
 
-  /** Returns the workloads whose lost pods have successors that all mount their claims in one way. */
+  /** Returns the workloads with replacement pods, if those all mount the old claims, all new ones, or all none. */
   #replaced(objects: IndexedObjects) {
     const isThere = (pod: Pod) => {
       const { uid, deletionTimestamp } = objects.get('Pod', keyOf(pod))?.metadata ?? {}

@@ -1,4 +1,4 @@
-// Accounts for every effect on the user's pods: by the headline, in a sentence, or in a count.
+// Makes sure that a result covers each effect on the user's pods: implied by the headline, in a sentence, or counted.
 
 import { controllerOf } from '../../api/object'
 import { isPodActive } from '../../api/workloads/pod-phase'
@@ -11,7 +11,7 @@ import type { MaybeStatement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
 import { isRolloutVerb } from './changes'
 
-/** Further groups of effects are only counted. */
+/** At most this many effects get a sentence of their own. The rest are only counted. */
 const groupsMax = 3
 
 export interface PodStatements {
@@ -23,7 +23,7 @@ interface Context {
   /** The ids of the workloads whose pods the headline counts. */
   readonly counted: readonly string[]
   readonly diagnosis: Diagnosis
-  /** Whether the result line names the toleration that ended in an eviction. */
+  /** Whether the result already names `tolerationSeconds` as a wait, so that an eviction's sentence can omit it. */
   readonly namesToleration: boolean
 }
 
@@ -31,7 +31,7 @@ const idsOf = ({ workloads }: Effect) => workloads.map(objectId).sort()
 
 export function summarizePods(group: ActionGroup, context: Context): PodStatements {
   const lastInit = group.effects.of('initialized').slice(-1)
-  // The end of an init container explains the effects before it.
+  // The end of an init container is listed first, because it explains the effects that came before it.
   const all = [...new Set([...lastInit, ...group.effects.all])].filter(
     ({ type }) => type !== 'joined' && type !== 'left',
   )
@@ -66,7 +66,7 @@ export function summarizePods(group: ActionGroup, context: Context): PodStatemen
   return { statements, mentions }
 }
 
-/** Whether an effect is just what the user asked for. */
+/** Whether an effect needs no sentence, because it is just what the user asked for. */
 function isImplied(
   effect: Effect,
   { changes, effects }: ActionGroup,
@@ -78,7 +78,7 @@ function isImplied(
   if (reason === 'deleted') return pods.every(isWritten)
   // A deleted mirror pod is written again by its kubelet, and not by the user.
   if (reason === 'created' && controller !== 'Node' && pods.every(isWritten)) return true
-  // A new pod often waits for a moment, as for its volume.
+  // A new pod is often Pending for a moment, as for its volume, so its scheduling isn't worth a sentence.
   if (type === 'placed') {
     const added = effects.of('added').flatMap((one) => one.pods)
     return (
@@ -87,9 +87,9 @@ function isImplied(
     )
   }
   const isTry = type === 'added' || (type === 'ended' && /^(succeeded|failed)$/.test(reason))
-  // A CronJob's pods belong to Jobs that have no entries.
+  // A CronJob's pods belong to Jobs that have no diagnosis entries, so `counted` has only the CronJob's id.
   if (controller === 'Job' && isTry && counted.some((id) => id.startsWith('cronjob/'))) return true
-  // A custom resource has no entry either, and the headline counts its pods one by one.
+  // A new custom resource has no diagnosis entry, but its pods do, so the headline has already counted them.
   const isNew = ({ kind, name }: StepObject) =>
     [...changes.values()].some(
       ({ verb, object }) =>
@@ -108,7 +108,7 @@ function isImplied(
   return type === 'added' || (type === 'ended' && /^(count|template|succeeded)$/.test(reason))
 }
 
-/** Undefined unless pods were released, and all of them still run without a controller. */
+/** Reports that pods which their controller released still run. Undefined unless all of them do. */
 function runningOf(
   { type, count, pods, workloads }: Effect,
   group: ActionGroup,

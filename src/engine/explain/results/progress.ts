@@ -1,4 +1,4 @@
-// States how far an open action has come.
+// Reports the progress of an unfinished action.
 
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Job } from '../../api/generated/batch-v1'
@@ -13,7 +13,7 @@ import { isRolloutVerb } from './changes'
 import { subjectOf } from './inputs'
 import { jobCountsOf } from './job-tries'
 
-/** Pulls are named once an action has taken this long. */
+/** The progress mentions image pulls only once an action has taken this long. */
 const pullTimeMin = seconds(5)
 
 /** Returns the workloads whose pods the action has changed. */
@@ -25,7 +25,7 @@ export function workloadsOf(group: ActionGroup, diagnosis: Diagnosis): readonly 
   )
 }
 
-/** Keeps naming a namespace's deletion and Helm's work, whose pods alone would read as a start. */
+/** A namespace's deletion and Helm's work are named throughout, because pod counts alone would suggest a start. */
 export function progressOf(
   group: ActionGroup,
   diagnosis: Diagnosis,
@@ -40,22 +40,23 @@ export function progressOf(
   return release ? [{ kind: 'helmWorks', release }, ...progress] : progress
 }
 
-/** Counts what is ready, and names the wait that holds up the rest. */
+/** Counts the ready pods or workloads, and names what the others are waiting for. */
 function podProgress(group: ActionGroup, diagnosis: Diagnosis, now: Micros): readonly Statement[] {
   const problems = problemsOf({ entries: group.problemsIn(diagnosis) })
   const workloads = workloadsOf(group, diagnosis)
   const isSlow = ({ type, cause }: Entry) => {
     if (type === 'autoscaler') return workloads.every(({ state }) => state === 'ok')
-    // Rules lag for a moment after every change, and for much longer after an outage of the API.
+    // kube-proxy's rules lag briefly after every change. That is worth naming only after an outage of the API.
     if (type === 'service' || type === 'dns')
       return cause?.type === 'lateRules' && group.incident?.hit.has('control-plane')
     return cause && !traitsOf(cause).isBrief
   }
-  // The wait that ends last holds up the action, and keeps the line the same for longest.
+  // Name the wait that ends last: it holds up the action, and the result line changes least often that way.
   const [entry] = problems
     .filter((one) => !isAlarm(one) && isSlow(one))
     .sort((a, b) => (b.wait?.until ?? 0) - (a.wait?.until ?? 0))
-  // A returning kubelet reports its pods before its Node, and their cards wait for both.
+  // A returning kubelet reports its pods before its Node. The stage waits for both, so the count of ready pods does
+  // too.
   const isAhead =
     problems.some(({ cause }) => cause?.type === 'joining') &&
     workloads.every(({ state }) => state === 'ok')

@@ -5,7 +5,7 @@ import type { Statement } from '../statements/statement'
 
 const errorsMax = 5
 
-/** It leaves out the patch and the diff that an error may quote. */
+/** Splits kubectl's output into its errors, without the patch or the diff that an error may quote. */
 const errorsOf = (refusal: string) =>
   refusal
     .replace(/error when applying patch:\n.*\nto:\n.*\n.*\nfor: "[^"]*": /g, '')

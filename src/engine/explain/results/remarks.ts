@@ -1,4 +1,4 @@
-// What a result adds about entries that are `ok`.
+// The remarks and warnings that a result adds about objects that work, such as a Service without an external address.
 import { originOf } from '../../lab/diagnosis/alarms'
 import { traitsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
@@ -18,7 +18,7 @@ export function remarksOf(group: ActionGroup, diagnosis: Diagnosis): readonly St
     .map((entry) => ({ kind: 'remark', entry, text: namedText(entry, 0, diagnosis) }))
 }
 
-/** Returns an entry for each source of a warning that the group's result states. */
+/** Returns the diagnosis's warnings that the action's result should show, one for each machine or field at fault. */
 export function warningsOf(
   { earlier, touched }: ActionGroup,
   { entries }: Diagnosis,
@@ -40,7 +40,7 @@ export const standInImagesOf = (entries: readonly (Entry | undefined)[]): readon
   ...new Set(entries.flatMap((entry) => entry?.standIn ?? [])),
 ]
 
-/** Undefined unless the group has started an image whose program is unknown. */
+/** Reports that a stand-in runs in place of an unknown image that the action started. Undefined if none does. */
 export function standInsOf(
   { changes, earlier }: ActionGroup,
   { entries }: Diagnosis,
@@ -53,7 +53,7 @@ export function standInsOf(
   return images[0] && { kind: 'standIns', workloads: subjectsOf(started), images, serves }
 }
 
-/** Undefined unless one of the group's workloads has succeeded only because of a guess. */
+/** Reports that a workload succeeded only because its work, such as `pg_dump`, was skipped. Undefined if none did. */
 export function guessedSuccessOf(
   { changes, touched, earlier }: ActionGroup,
   { entries }: Diagnosis,

@@ -1,5 +1,5 @@
-// What came of a drain or a deletion. The diagnosis lacks both: no object records that a drain is
-// wanted, and a deleted one has no entry.
+// The outcome of a drain or a deletion. The diagnosis covers neither: no object records that a drain is wanted, and a
+// deleted object has no diagnosis entry.
 
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Namespace, Node, Pod } from '../../api/generated/core-v1'
@@ -24,7 +24,7 @@ import { clusterWait, containerStop } from './waits'
 /** Longer than a drain's pause before it retries a refused eviction. */
 const evictionRetryTime = seconds(6)
 
-/** The namespace controller has begun to delete a namespace's contents by then. */
+/** The namespace controller begins to delete a namespace's contents within this time. */
 const namespaceDelay = seconds(7)
 
 const nodeOf = ({ object }: ActionChange) => (object as Pod).spec?.nodeName
@@ -87,7 +87,7 @@ export function drainOutcome(
       isPending: isStopping || mayRetry,
     }
   }
-  // A drain that a budget held up began before this action.
+  // If a PodDisruptionBudget was already blocking the drain, it began before this action, so no duration is given.
   const wasBlocked = entryOf(group.earlier, machineId(node))?.cause?.type === 'drainBlocked'
   const to = Math.max(group.to, ...evicted.map(({ writtenAt }) => writtenAt))
   const last = evicted.reduce((a, b) => (b.writtenAt > a.writtenAt ? b : a))
@@ -104,7 +104,7 @@ export function drainOutcome(
   }
 }
 
-/** Undefined unless a StatefulSet that was deleted or scaled down has left its first missing pod's claim. */
+/** Reports that a deleted or scaled-down StatefulSet kept its claims. Checks only the lowest removed ordinal. */
 export function keptClaims(
   changes: readonly ActionChange[],
   objects: Facts['objects'],
@@ -176,11 +176,11 @@ function heldStatements(
 ): readonly MaybeStatement[] {
   const object = subjectOf(held)
   const [finalizer] = held.object.metadata.finalizers ?? []
-  // The entry's own alarm names the finalizer.
+  // If the object is diagnosed as stuck, the problem line already names the finalizer.
   const isDiagnosed = entryOf(diagnosis, entryId(held.object))?.state === 'stuck'
   const inner = findCondition(held.object as Namespace, 'NamespaceFinalizersRemaining')?.message
   const [, left] = /remaining: (\S+)/.exec(inner ?? '') ?? []
-  // The condition lags behind, and those controllers act within a moment.
+  // The Namespace's condition can be outdated. Built-in finalizers go quickly, so check that an object still has it.
   const isLeft = (name: string) =>
     !name.includes('kubernetes.io/') ||
     protectedKinds.some((kind) =>

@@ -1,4 +1,4 @@
-// Makes the statements of the narrator's two places from one diagnosis: what happened, and what is wrong now.
+// Builds the narrator's result line (what happened) and problem line (what is wrong now) from one diagnosis.
 import { type Alarm, alarmsOf, isOutage, machineOf } from '../../lab/diagnosis/alarms'
 import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
@@ -38,11 +38,11 @@ import { isOutdated, toneOf } from './tone'
 import type { VisitTally } from './visit-tally'
 
 export interface Present {
-  /** It can be a moment ahead of the latest assessment. */
+  /** The diagnosis that the page shows. It can be slightly newer than that of the latest assessment. */
   readonly diagnosis: Diagnosis
   readonly now: Micros
   readonly notes: InterimNotes | undefined
-  /** The visits of all results, whose latest the Visitors card counts. */
+  /** All visits, whichever action they followed. The Visitors card counts the most recent of them. */
   readonly visits: VisitTally
   /** The writes that were refused since the group began. */
   readonly refusals: readonly Statement[]
@@ -53,11 +53,11 @@ type Worded = 'text' | 'detail' | 'rest' | 'lead' | 'topics' | 'problem' | 'acti
 
 /** A report before it is put into words. */
 export interface ResultSummary extends Omit<ActionReport, Worded> {
-  /** Since when its statements count pods, waits and requests. */
+  /** The time from which the statements count pods, waits and requests. */
   readonly from: Micros
-  /** When its own first input came. That is later if it goes on with an earlier healing. */
+  /** The time of the action group's first input. Later than `from` if the group took over an earlier incident. */
   readonly ownFrom: Micros
-  /** The result line's whole summary. The first opens `lab result`. */
+  /** All statements of the result, also those that don't fit the result line. `lab result` begins with the first. */
   readonly statements: readonly Statement[]
   readonly lead: ResultSentences
   /** Undefined while all is well, and during an ordinary start. */
@@ -144,7 +144,7 @@ export function summarizeResult(group: ActionGroup, present: Present): ResultSum
   }
 }
 
-/** A refusal is a result. What is wrong stays in the problem line. */
+/** Builds the result for a refused or blocked request. The problem line still shows what is wrong in the cluster. */
 export function summarizeRefusal(
   { diagnosis, now }: Pick<Present, 'diagnosis' | 'now'>,
   { statements, step, actedAt }: Pick<ResultSummary, 'statements' | 'step' | 'actedAt'>,
@@ -210,7 +210,7 @@ export function reportOf(
   }
 }
 
-/** Undefined while the group is held up, or while it is too early to be sure. */
+/** Returns the outcome to show now. Undefined while a problem holds up the action, or it is too early to be sure. */
 function presentOutcome(
   group: ActionGroup,
   problems: readonly Entry[],
@@ -225,13 +225,14 @@ function presentOutcome(
   return outcome ?? outcomeOf(group, diagnosis, facts())
 }
 
-/** The group's own causes come before older ones, and machines come last. */
+/** Sorts the problems: a control-plane outage, then this action's problems, then older ones, and machines last. */
 function rankedAlarms(
   { booted }: ActionGroup,
   problems: readonly Entry[],
   { diagnosis, now }: Present,
 ): readonly Alarm[] {
-  // A machine starts one process after the other, which would change the words several times a second.
+  // A booting machine gets one fixed cause. Naming each process that starts would change the text several times a
+  // second.
   const asBooting = (entry: Entry): Entry => {
     const machine = machineOf(entry)
     const isBooting = entry.type === 'machine' && entry.wait?.type === 'boot' && booted.has(machine)
@@ -244,7 +245,7 @@ function rankedAlarms(
   return alarmsOf(entries, now).toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** Returns the alarms whose entries the result line isn't about. */
+/** Returns the problems that the result's statements don't already mention. */
 function unstated(alarms: readonly Alarm[], statements: readonly Statement[]): readonly Alarm[] {
   const stated = statements.flatMap((one) => ('entry' in one ? one.entry : []))
   const isSame = (a: Entry, b: Entry) =>
@@ -252,7 +253,7 @@ function unstated(alarms: readonly Alarm[], statements: readonly Statement[]): r
   return alarms.filter(({ entry }) => !stated.some((one) => isSame(one, entry)))
 }
 
-/** `failing` is about requests that fail although the app has no alarm. */
+/** Builds the problem line. `failing` reports requests that fail although the diagnosis finds no cause. */
 function problemOf(
   alarms: readonly Alarm[],
   own: readonly Entry[],

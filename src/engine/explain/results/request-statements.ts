@@ -1,4 +1,4 @@
-// Accounts for the visits and the browser's loads since an action.
+// Reports how the visits and the browser's page loads have fared since an action.
 import type { Micros } from '../../sim/time'
 import type { MaybeStatement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
@@ -6,20 +6,20 @@ import type { Outcome } from './outcome'
 import type { VisitTally } from './visit-tally'
 
 export interface RequestStatements {
-  /** About failures that have ended. */
+  /** Reports how many requests failed, or what share of them. */
   readonly failures?: MaybeStatement
-  /** Takes the place of `failures` for a rollout, whose result they belong to. */
+  /** Replaces `failures` after a rollout, where failed requests are a warning about the rollout itself. */
   readonly lostVisits?: MaybeStatement
-  /** What matters less than the rest of the result, such as that none has failed. */
+  /** A statement of low priority, such as that no request failed. */
   readonly aside?: MaybeStatement
   readonly failedCount?: number | undefined
-  /** Has the failures that go on. Undefined if none do. */
+  /** The tally in which requests are still failing. Undefined if none are. */
   readonly failing?: VisitTally | undefined
   /** Undefined unless visits get a client error. */
   readonly rejection?: MaybeStatement
 }
 
-/** `outcome` is undefined while the action is held up. `visits` are those of all results. */
+/** `outcome` is undefined while the action is unfinished or stuck. `visits` counts all visits, not only its own. */
 export function summarizeRequests(
   group: ActionGroup,
   outcome: Outcome | undefined,
@@ -36,7 +36,7 @@ export function summarizeRequests(
       failedCount: isCounted(group) ? group.visits.failedCount : undefined,
       rejection,
     }
-  // Failures before or after the action would make its count look wrong beside the timeline.
+  // If visits were failing before the action, give no count: it wouldn't match the failures on the timeline.
   if (group.hadEarlierFailures && !group.incident?.isOver) {
     const lags = outcome.tone === 'good' && visits.hasRecentFailure(now)
     return { aside: lags && { kind: 'cardLags' }, rejection }
@@ -47,7 +47,7 @@ export function summarizeRequests(
 const isCounted = ({ hadEarlierFailures, hasUncountedFailure }: ActionGroup): boolean =>
   !hadEarlierFailures && !hasUncountedFailure
 
-/** Undefined unless visits have failed during a finished rollout. A repair isn't blamed for them. */
+/** Reports the visits that failed during a finished rollout. Undefined if none did, or if it fixed earlier failures. */
 function rolloutLoss(group: ActionGroup, { tone, statements }: Outcome): MaybeStatement {
   const isRollout = group.changesBy('updated', 'restarted', 'rolled-back').length > 0
   if (!isRollout || tone !== 'good' || group.isOpen || group.incident) return undefined

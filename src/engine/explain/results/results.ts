@@ -1,4 +1,4 @@
-// Sorts the steps of a run into groups of actions, and follows each group to its result.
+// Assigns the steps of the cause record to groups of user actions, and tracks each group until it has a result.
 import type { PersistentVolumeClaim, Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
@@ -48,7 +48,7 @@ const neutralCommands: ReadonlySet<string> = new Set<LabCommand['type']>([
   'addDisks',
   'describeImage',
 ])
-/** The steps with which a typed line changes something through `exec` or `ssh`. */
+/** The verbs of the steps that show that an `exec` or `ssh` command has changed something. */
 const shellChanges: ReadonlySet<string> = new Set([
   'exit',
   'processExit',
@@ -56,7 +56,7 @@ const shellChanges: ReadonlySet<string> = new Set([
   'shutDown',
 ])
 
-/** An autoscaler has measured a new load, or taken its next step, within this time. */
+/** An autoscaler reacts to a new load, or makes its next scaling step, within this time. */
 const autoscalerLag = minutes(2)
 
 export interface ResultSources extends AssessmentClock, Steps {
@@ -66,7 +66,7 @@ export interface ResultSources extends AssessmentClock, Steps {
   oldestVisit(): Micros
   refusedWrites(): readonly RefusedWrite[]
   edgeStop(): EdgeStop | undefined
-  /** The objects of all kinds. It reads all of etcd. */
+  /** Returns the objects of all kinds, which means reading all of etcd. */
   objects(): readonly KubeObject[]
 }
 
@@ -77,14 +77,14 @@ interface Blocked {
 }
 
 type State =
-  /** The boot and the demo have no result. */
+  /** The user hasn't acted yet. The cluster's boot and the demo app get no result. */
   | { readonly type: 'beforeInput' }
   | { readonly type: 'following'; readonly latestStep: CauseStep }
   | { readonly type: 'stopped' }
 
-/** It only reads, so it never changes a run. */
+/** Computes the progress and the result of the user's actions. It only reads, so it never changes a run. */
 export class Results {
-  /** Those of all groups, for the timeline. */
+  /** The phases of all action groups together, for the timeline. */
   readonly phases = new ActionPhases()
   outages: readonly Outage[] = []
   readonly #visits = new VisitTally()
@@ -93,7 +93,7 @@ export class Results {
   readonly #effects: EffectReader
   readonly #timer: AssessmentTimer
   readonly #groups: Groups
-  /** The effects since the latest assessment for which no group was open. */
+  /** The effects since the latest assessment that happened while no action group was in progress. */
   readonly #unclaimed: { readonly effect: Effect; readonly step: CauseStep }[] = []
   #state: State = { type: 'beforeInput' }
   #raftIndex = 0
@@ -103,13 +103,13 @@ export class Results {
   #denial: (Blocked & { readonly action: ActionId }) | undefined
   /** The lab command that the cluster is performing. */
   #command: CauseStep | undefined
-  /** When the user last changed the traffic or the cluster. Undefined once a resize counts from it. */
+  /** When the user last changed the traffic or the cluster. Undefined once an autoscaler's group starts from it. */
   #inputAt: Micros | undefined
-  /** The latest group that an autoscaler began, with its direction. */
+  /** The latest action group that an autoscaler began, and whether it scales up. */
   #resize: { readonly group: ActionGroup; readonly isUp: boolean } | undefined
   /** Undefined before the first assessment. */
   #assessed: { readonly at: Micros; readonly diagnosis: Diagnosis } | undefined
-  /** What the latest assessment has noted for the group in front. */
+  /** The statements and losses that the latest assessment computed for the action group that the narrator shows. */
   readonly #notes = new WeakMap<ActionGroup, InterimNotes>()
 
   constructor(sources: ResultSources) {
@@ -123,7 +123,7 @@ export class Results {
     })
   }
 
-  /** Returns the statements that a diagnosis of the present gives. Undefined before the first action. */
+  /** Returns the result line and the problem line as data, not yet in words. Undefined before the first action. */
   resultSummary(diagnosis: Diagnosis): ResultSummary | undefined {
     const group = this.#groups.front
     const { facts, refusedWrites } = this.#sources
@@ -147,7 +147,7 @@ export class Results {
     return summarizeRefusal(present, { statements, actedAt, step: group?.step.id ?? 0 })
   }
 
-  /** Undefined unless the latest blocked request came after `time`, and still has the result line. */
+  /** Returns the latest blocked request, if it came after `time` and the result line should still show it. */
   #blockedAfter(time: Micros): Blocked | undefined {
     const stop = this.#sources.edgeStop()
     const stopped: Blocked | undefined = stop && {
@@ -158,13 +158,13 @@ export class Results {
     return latest && latest.at > time && this.#groups.yieldsTo(latest.at) ? latest : undefined
   }
 
-  /** Puts the summary into words. */
+  /** Returns `resultSummary` as the sentences that the narrator shows. */
   report(diagnosis: Diagnosis): ActionReport | undefined {
     const resultSummary = this.resultSummary(diagnosis)
     return resultSummary && { ...reportOf(resultSummary, diagnosis), action: this.#action }
   }
 
-  /** Follows no further action. */
+  /** Stops tracking actions for good. */
   stop(): void {
     this.#enter({ type: 'stopped' })
   }
@@ -215,7 +215,7 @@ export class Results {
 
   #readDenial(step: CauseStep): void {
     const [action, known] = [step.action?.id ?? 0, this.#denial]
-    // One line can be denied many times, as are `kubectl get all` and a loop.
+    // One typed line, such as `kubectl get all` or a loop, can be denied many times. Only the first denial is kept.
     const isRepeat = known?.action === action && known.at >= this.#groups.shownAt
     if (isRepeat || action < this.#action) return
     const statements = denialsOf(step, this.#sources.objects)
@@ -231,7 +231,7 @@ export class Results {
 
   #readWrite(step: CauseStep, write: Write): void {
     const object = (write.after ?? write.before) as KubeObject
-    // A restore changes objects without writes. It starts a new Raft log, so the index goes back.
+    // An etcd restore changes objects without writes. It starts a new Raft log, so a lower index reveals it.
     const isRestored = write.commit.raftIndex < this.#raftIndex
     if (isRestored && this.#groups.front) this.#groups.front.isRestored = true
     this.#raftIndex = write.commit.raftIndex
@@ -258,7 +258,7 @@ export class Results {
   }
 
   #readEffect(effect: Effect, step: CauseStep): void {
-    // The demo leaves without a result.
+    // Kubarium's own removal of the demo app isn't reported as a result.
     if (step.action?.origin === 'kubarium' && /^(ownerGone|service|ended)$/.test(effect.reason))
       return
     const group = this.#groups.front
@@ -272,14 +272,14 @@ export class Results {
     const group = resize ?? this.#groups.forInput(step)
     if (!resize) this.#inputAt = step.time
     group.addInput(step)
-    // A command on a machine can have an effect before its process ends, as a removed manifest does.
+    // Effects can come before the step that adds their command to a group, as after removing a static pod's file.
     for (const { effect, step: cause } of this.#unclaimed.splice(0))
       if (group.has(cause.action) || lostPodOf(effect, cause)) addEffect(group, effect, cause)
     this.#action = Math.max(this.#action, step.action?.id ?? 0)
     return group
   }
 
-  /** An autoscaler's waits and steps in one direction share a group, which counts from the user's input. */
+  /** Returns the group that an autoscaler's steps in one direction share. It starts at the user's recent input. */
   #resizeGroup(step: CauseStep, isUp: boolean): ActionGroup {
     const [last, inputAt] = [this.#groups.front, this.#inputAt]
     const isRecent = (time: Micros) => last?.isOpen || step.time < time + autoscalerLag
@@ -321,7 +321,7 @@ export class Results {
     this.#timer.afterAssessment(this.#groups.all, objects.list('Pod').length)
   }
 
-  /** Returns what holds the group up. */
+  /** Updates an action group from an assessment, and returns the diagnosis entries that hold it up. */
   #update(group: ActionGroup, assessment: Assessment, facts: Facts): readonly Entry[] {
     const { diagnosis, changedAt } = assessment
     group.update(assessment)
@@ -335,11 +335,11 @@ export class Results {
     return held
   }
 
-  /** Begins or reopens a group for what has happened without an input. */
+  /** Begins or reopens an action group for a change without a user input, such as an eviction by a kubelet. */
   #openUnasked(diagnosis: Diagnosis, latestStep: CauseStep): void {
     const [group, previous] = [this.#groups.front, this.#assessed?.diagnosis]
     const stateBefore = (id: string) => entryOf(previous, id)?.state ?? 'ok'
-    // An open healing has its own news, and shows them when it has ended.
+    // Changes that belong to a hidden group's ongoing recovery are left out. That group reports them at its end.
     const healing = this.#groups.behind?.isOpen ? this.#groups.behind : undefined
     const changed = diagnosis.entries
       .filter(({ id, state }) => state !== stateBefore(id))
@@ -351,7 +351,7 @@ export class Results {
       return isDisplacement(effect) || (isNews && !isRoutine(effect, previous))
     })
     const step = disruption?.step ?? latestStep
-    // The end of a Node's pressure is no news beside the eviction that it follows.
+    // The end of a Node's pressure condition starts no group, so the result of the eviction before it stays.
     const hasMachineChanged = changed.some(
       ({ id, type }) => type === 'machine' && entryOf(previous, id)?.cause?.type !== 'pressure',
     )
@@ -375,20 +375,20 @@ function podOf(step: CauseStep): Pod | undefined {
   return object && typeOf(object) === 'Pod' ? (object as Pod) : undefined
 }
 
-/** Undefined unless the effect has ended a pod for good. */
+/** Returns the pod if the effect ended it and no controller will replace it. Otherwise undefined. */
 function lostPodOf(effect: Effect, step: CauseStep): Pod | undefined {
   const pod = podOf(step)
   return pod && isLoss(pod, effect) ? pod : undefined
 }
 
-/** A lasting loss belongs in the result line, whichever action has caused it. */
+/** A pod that nothing will replace is always reported in the result line, whichever action ended it. */
 function addEffect(group: ActionGroup, effect: Effect, step: CauseStep): void {
   const lost = lostPodOf(effect, step)
   if (lost) group.churn.addLoss(lost, step.time)
   group.addEffect(effect, step.action, podOf(step))
 }
 
-/** Whether an object is a workload whose controller isn't built in. */
+/** Whether an object is a workload that an operator manages: its owner is neither a workload nor a Node. */
 function isOperated(object: KubeObject): boolean {
   const owner = controllerOf(object)?.kind ?? 'Node'
   return WORKLOAD_TYPES.includes(object.kind ?? '') && ![...WORKLOAD_TYPES, 'Node'].includes(owner)

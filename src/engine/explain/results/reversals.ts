@@ -1,5 +1,5 @@
-// Finds the writes with which a controller undoes a write of the user. It knows no controller's rules:
-// it compares the two writes, where the cause record says that one led to the other.
+// Finds the writes with which a controller undoes a write of the user. It has no knowledge of specific controllers: if
+// the cause record shows that one write led to the other, it compares the two.
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { writeOf } from '../../client/causes'
@@ -17,7 +17,7 @@ import { entryId, replicasOf } from './changes'
 /** Controllers keep their own records in these fields, and restore them after every `kubectl replace`. */
 const bookkeeping = /^(status|metadata(?!\.labels))/
 
-/** Undefined unless a controller's step undoes a write of the group's. */
+/** Undefined unless the step is a controller's write that undoes one of the action group's writes. */
 export function reversalOf(
   step: CauseStep,
   group: ActionGroup,
@@ -27,7 +27,7 @@ export function reversalOf(
   if (step.actor === 'user' || subresource === 'status') return undefined
   if (step.actor === 'garbage-collector-controller') return collectionOf(step, group, steps)
   const kind = step.object?.kind
-  // The effects explain why pods come and go, and a Job's end explains its deletion.
+  // Created and deleted pods are already reported as effects, and a Job is deleted because it has ended.
   if ((kind === 'Pod' || kind === 'Job') && !(before && after)) return undefined
   const input = searchCauses(steps, step, (cause) =>
     cause.actor === 'user' && writeOf(cause) ? cause : undefined,
@@ -38,7 +38,7 @@ export function reversalOf(
   return undoing && { input, object: (own?.before ?? own?.after)!, actor: step.actor, undoing }
 }
 
-/** Undefined unless the user wrote an object whose owner was already gone, or never existed. */
+/** Detects that the garbage collector deleted an object that the user wrote with an owner that didn't exist. */
 function collectionOf(step: CauseStep, group: ActionGroup, steps: Steps): Reversal | undefined {
   const object = writeOf(step)?.before
   const change = object && group.changes.get(entryId(object))
@@ -79,7 +79,7 @@ function successionOf(input: CauseStep, created: KubeObject): Undoing | undefine
   return owner && owner === controllerOf(created)?.uid ? { type: 'replaced' } : undefined
 }
 
-/** Returns what the controller works from. Undefined if no object tells it what to do. */
+/** Returns the object that the user should change instead, such as the owner. Empty if there is none. */
 function sourceOf(
   { input, object, actor, undoing }: Reversal,
   objects: IndexedObjects,
@@ -98,7 +98,7 @@ function sourceOf(
   return owner ? { source: { ...own, kind: owner.kind, name: owner.name } } : {}
 }
 
-/** States the group's first reversal. Undefined if it has none, or has deleted the source too. */
+/** Reports the first undone write. Undefined if there is none, or if the user also deleted the controlling object. */
 export function reversalStatement(group: ActionGroup, objects: IndexedObjects): MaybeStatement {
   const [reversal] = group.reversals.values()
   if (!reversal) return undefined

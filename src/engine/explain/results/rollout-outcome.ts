@@ -1,4 +1,4 @@
-// What came of new pod templates. A rule is stated only as far as the pods confirm it.
+// The outcome of a rollout. It names a controller's rule, such as maxSurge, only if the pods' history confirms it.
 
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { KubeObject } from '../../api/object'
@@ -23,7 +23,7 @@ export function rolloutOutcome(
 ): Outcome {
   const unfinished = rollouts.flatMap((one) => unfinishedOf(one) ?? [])
   const scalings = rollouts.map(scalingOf)
-  // Without a rule that holds pods back, the controller just hasn't acted yet.
+  // If no pause, partition or OnDelete strategy explains the old pods, the controller just hasn't acted yet.
   const isBehind = (one: ActionChange) => progressOf(one).updated < progressOf(one).desired
   if (rollouts.some((one) => isBehind(one) && !unfinishedOf(one)))
     return {
@@ -71,7 +71,7 @@ export function rolloutOutcome(
   }
 }
 
-/** Undefined if all of a workload's pods have its template. */
+/** Reports the pause, partition or OnDelete strategy that keeps pods on an old template. Undefined if none does. */
 function unfinishedOf(change: ActionChange): Statement | undefined {
   const workload = subjectOf(change)
   const { desired, updated, partition, isOnDelete } = progressOf(change)
@@ -88,7 +88,7 @@ function scalingOf(change: ActionChange): Statement | undefined {
   return { kind: 'alsoScaled', workload: subjectOf(change), from, to }
 }
 
-/** Undefined if the controller hasn't replaced a pod of the workload. */
+/** Returns the update strategy's rule by which the controller replaced pods. Undefined if it has replaced none. */
 export function updateRuleOf(group: ActionGroup, change: ActionChange) {
   const workload = subjectOf(change)
   return (
@@ -98,7 +98,7 @@ export function updateRuleOf(group: ActionGroup, change: ActionChange) {
   )
 }
 
-/** A pace holds only for a workload whose number of pods has stayed, and that has lost none otherwise. */
+/** How many pods were replaced at a time. Undefined if a resize or another loss of pods makes that unreliable. */
 function paceOf(group: ActionGroup, change: ActionChange): RolloutPace {
   const rule = updateRuleOf(group, change)
   const { ended } = group.churn.of(subjectOf(change))
@@ -109,7 +109,7 @@ function paceOf(group: ActionGroup, change: ActionChange): RolloutPace {
   return pace < progressOf(change).desired ? pace : undefined
 }
 
-/** Empty unless the controllers have replaced pods, by rules that they recorded. */
+/** Reports how the pods were replaced, such as one at a time. Empty unless the controllers recorded their rules. */
 function replacementOf(
   group: ActionGroup,
   rollouts: readonly ActionChange[],
@@ -131,7 +131,7 @@ function replacementOf(
   }
   const rule = updateRuleOf(group, first)
   const { ended, added } = group.churn.of(workload)
-  // Pods that were only removed, or only added, replace none.
+  // A replacement needs both an old pod that ended and a new pod that stayed, so take the smaller count.
   const count = Math.min(
     ended.filter(({ uid }) => !added.some((one) => one.uid === uid)).length,
     added.filter(({ uid }) => !ended.some((one) => one.uid === uid)).length,

@@ -1,4 +1,4 @@
-// States where the Services lead whose endpoints an action has changed.
+// Reports which pods a Service sends requests to, after an action has changed its endpoints.
 import type { Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -17,9 +17,9 @@ import type { Statement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
 
 export interface RouteStatements {
-  /** What the action doesn't imply, such as another workload's pods. */
+  /** Changes that the user may not expect, such as a Service that now also selects another workload's pods. */
   readonly major: readonly Statement[]
-  /** What the action implies, such as the pods of a higher count. */
+  /** Changes that the user expects, such as new endpoints after scaling up. */
   readonly minor: readonly Statement[]
 }
 
@@ -43,7 +43,7 @@ export function externalAddressOf(object: KubeObject | undefined): string | unde
   return first?.ip ?? first?.hostname
 }
 
-/** Says how clients reach the Services and the Ingresses that the action has written. */
+/** Reports the new external addresses of the Services, and the paths of the Ingresses, that the action wrote. */
 export function pathsOf({ changes }: ActionGroup, diagnosis: Diagnosis): readonly Statement[] {
   return [...changes].flatMap(([id, { before, object, isGone }]): Statement | [] => {
     const address = object.kind === 'Service' && !isGone && externalAddressOf(object)
@@ -61,7 +61,7 @@ export function pathsOf({ changes }: ActionGroup, diagnosis: Diagnosis): readonl
   })
 }
 
-/** Says where the Services whose endpoints have changed lead now. */
+/** Reports the current ready pods of each Service whose endpoints have changed. */
 export function routesOf({ effects }: ActionGroup, objects: IndexedObjects): RouteStatements {
   const [major, minor]: [Statement[], Statement[]] = [[], []]
   const byService = groupBy(

@@ -43,11 +43,11 @@ function absentRoles(diagnosis: Diagnosis): readonly string[] {
   return cause?.type === 'noLeader' || cause?.type === 'takeover' ? cause.roles : []
 }
 
-/** A leader can take over between two assessments. */
+/** Whether a statement's missing scheduler or controller manager is still missing. A standby may have taken over. */
 export const isStillAbsent = ({ kind }: Statement, diagnosis: Diagnosis): boolean =>
   absentRoles(diagnosis).includes(kind === 'unreplaced' ? controllers : scheduler)
 
-/** Says what doesn't happen to the action's pods without a scheduler, or without controllers. */
+/** Reports that pods stay Pending without a scheduler, or aren't replaced without a controller manager. */
 export function absenceOf(
   group: ActionGroup,
   diagnosis: Diagnosis,
@@ -88,7 +88,7 @@ function lostDns(diagnosis: Diagnosis, { objects, machinery }: Facts): MaybeStat
   return length > 0 && { kind: 'dnsStopped', count: length, total: pods.length }
 }
 
-/** The garbage collector removes a pod at once, and evicts none. */
+/** Pod GC sets the DisruptionTarget condition too, but it deletes the pod at once, which is no eviction. */
 const isEviction = ({ type, reason }: PodCondition) =>
   type === 'DisruptionTarget' && reason !== 'DeletionByPodGC'
 

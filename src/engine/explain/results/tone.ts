@@ -1,4 +1,4 @@
-// The rule "green is earned", and the other colors of a result.
+// Chooses a result's color. A result is green only if there is evidence that the action worked, and nothing is wrong.
 import { appAlarms, isAlarm } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, objectId } from '../../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../../lab/explanations/result'
@@ -7,8 +7,8 @@ import type { ActionGroup } from './action-group'
 import type { Outcome } from './outcome'
 
 /**
- * Whether an entry that is `ok` can be said to work. A workload needs a pod that runs or has run, and
- * that no probe kills. Anything else needs pods behind it, and requests that get through.
+ * Whether a result may claim that an `ok` diagnosis entry works. A workload needs a pod that runs or has run, and that
+ * no probe kills. A Service or a route needs pods behind it, and requests that get through.
  */
 export function works(entry: Entry, group: ActionGroup, diagnosis: Diagnosis): boolean {
   const { id, state, counts, cause, object, type } = entry
@@ -20,12 +20,12 @@ export function works(entry: Entry, group: ActionGroup, diagnosis: Diagnosis): b
   if (counts) return counts.ready > 0 || /^(Job|CronJob|Pod)$/.test(object?.kind ?? '')
   if (type !== 'service' && type !== 'route') return true
   const dropsRequests = diagnosis.entries.some((one) => one.cause?.type === 'policyDropped')
-  // Where requests have failed, only the next one shows that they no longer do.
+  // If requests failed before the action, only a new request can show that they succeed now.
   const isUntried = group.hadEarlierFailures && group.visits.isEmpty && group.laterVisits.isEmpty
   return !cause && !group.failingVisits && !isUntried && !dropsRequests
 }
 
-/** An outcome is from the latest assessment, and the diagnosis can have moved on. */
+/** Whether a "works now" statement from the latest assessment is no longer true in the current diagnosis. */
 export const isOutdated = (
   statement: MaybeStatement,
   group: ActionGroup,
@@ -40,9 +40,9 @@ export const isOutdated = (
 
 export interface ToneInput {
   readonly diagnosis: Diagnosis
-  /** The group's own. */
+  /** The diagnosis entries that aren't `ok` and that concern this action. */
   readonly problems: readonly Entry[]
-  /** Undefined while the action is held up. */
+  /** Undefined while the action is unfinished or stuck. */
   readonly outcome: Outcome | undefined
   readonly isOpen: boolean
   readonly statements: readonly Statement[]

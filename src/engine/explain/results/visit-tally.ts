@@ -1,4 +1,4 @@
-// Counts the visits and the browser's loads during an action, and states the failed ones.
+// Counts the visits and the browser's page loads during an action, and reports the failed ones.
 
 import { slowVisitSeconds } from '../../lab/commands/commands'
 import { recentSeconds } from '../../lab/state'
@@ -8,7 +8,7 @@ import type { Visit } from '../captions/cluster-facts'
 import type { RequestNoun } from '../statements/request-kinds'
 import { type Statement, statementsOf } from '../statements/statement'
 
-/** Fewer failures than this are counted, because their share would mean little. */
+/** With fewer failures than this, the result gives their number and not their share, which would mean little. */
 const shareCountMin = 10
 
 /** Failures of one kind have the same explanation, apart from the pod or machine that it names. */
@@ -20,12 +20,12 @@ export class VisitTally {
   last: Visit | undefined
   /** When the latest failed visit ended. */
   #failedAt = Number.NEGATIVE_INFINITY
-  /** The first failure of the latest kind. The latest would name another pod several times a second. */
+  /** Where the first failure of the current kind happened. Using the latest would keep changing the pod's name. */
   #example: Hop | undefined
-  /** What it has counted. Undefined before the first. */
+  /** The word for the counted requests: `visit`, `load`, or `request` for a mix. Undefined before the first. */
   #noun: RequestNoun | undefined
   #longestVisit: Micros = 0
-  /** How long the latest load took, if it failed and took longer than a failure stays recent. Otherwise 0. */
+  /** How long the latest page load took, if it failed after `recentSeconds` or more. Otherwise 0. */
   #hangTime: Micros = 0
   failedCount = 0
   /** The latest visit that got a client error, such as 403. */
@@ -51,7 +51,7 @@ export class VisitTally {
     if (!this.last || visit.number > this.last.number) this.last = visit
   }
 
-  /** Whether requests still count as failing. The browser loads one page at a time, and its next may hang too. */
+  /** Whether a request failed recently. A hung page load extends that time, because the next one may hang as long. */
   hasRecentFailure(now: Micros): boolean {
     return now < this.#failedAt + this.#hangTime + seconds(recentSeconds)
   }

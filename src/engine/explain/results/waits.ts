@@ -19,7 +19,7 @@ import { workloadOf } from '../effects/cause-search'
 
 export interface PhaseWait extends NamedWait {
   readonly phase: PhaseName
-  /** What follows the phase's name in its label. */
+  /** The names that follow the phase in its timeline label, such as `worker-1` in `waiting for worker-1`. */
   readonly subjects?: readonly string[]
   /** When the setting's timer runs out. Undefined if it has no fixed length. */
   readonly at?: Micros | undefined
@@ -45,7 +45,7 @@ const shutdown = clusterWait('stopping', 'for the shutdown')
 const field = (name: string, value: number | undefined) =>
   Number.isFinite(value) ? `${name}: ${value}` : name
 
-/** Undefined if the entry has no object, or if that is gone. */
+/** Returns a diagnosis entry's API object. Undefined if the entry has none, or if it has been deleted. */
 export const objectOf = <T extends KubeObject>(
   { object }: Entry,
   { objects }: Facts,
@@ -63,11 +63,11 @@ export function openInitContainer(entry: Entry, facts: Facts): string | undefine
     )?.spec.name
 }
 
-/** For an entry that isn't `ok`. One that is stuck waits for the user. */
+/** Returns what a diagnosis entry that isn't `ok` waits for. A stuck entry waits for a repair by the user. */
 export function waitOf(entry: Entry, facts: Facts): PhaseWait {
   const pod = facts.objects.get<Pod>('Pod', entry.pod ?? '')
   const { type, timer, until } = entry.wait ?? {}
-  // An add-on's probe would read as one of the user's.
+  // Name the add-on instead of its probe delay, which the user would take for a probe of their own app.
   if (type === 'probeDelay' && pod && isSystemNamespace(pod.metadata.namespace))
     return clusterWait('starting', `for ${workloadOf(pod).name} to start`)
   const found = purposeOf(entry, facts, pod)
@@ -107,7 +107,7 @@ function purposeOf(entry: Entry, facts: Facts, pod: Pod | undefined): PhaseWait 
   )
 }
 
-/** Completes the wait of a cause's row. `phase` counts if the row has none. */
+/** Fills in the defaults of the wait that a cause defines. `phase` is used if that wait has none. */
 const statedWait = (stated: CauseWait, phase: PhaseName): PhaseWait => ({
   owner: 'Kubernetes',
   phase,

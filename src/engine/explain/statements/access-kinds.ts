@@ -1,4 +1,4 @@
-// The user's requests that stopped at a boundary: the cluster's edge, the authorizer or a quota.
+// Statements about requests of the user that were stopped by the cluster's edge, the authorizer or a quota.
 import { type AccessAttributes, combinedResource, type UserInfo } from '../../api/rbac/access'
 import type { NearMiss } from '../../api/rbac/explain'
 import type { EdgeStop } from '../../lab/traffic/requests'
@@ -6,7 +6,7 @@ import { kind, type StatementSubject, title } from './kind'
 
 type Denied = { user: UserInfo; access: AccessAttributes }
 
-/** It has the `limit` that the object would exceed, such as `pods=2`, or else the `field` that it lacks. */
+/** Has either the `limit` that the object would exceed, such as `pods=2`, or the `field` that it must specify. */
 type OverQuota = {
   quota: string
   object: StatementSubject
@@ -19,7 +19,7 @@ function userText({ user }: UserInfo): string {
   return account ? `ServiceAccount ${account} of ${namespace}` : user
 }
 
-/** It has the words that a rule would need: `get pods/log named web in dev`. */
+/** Describes a request in the terms that an RBAC rule would need: `get pods/log named web in dev`. */
 function accessText(access: AccessAttributes): string {
   const { verb, isResource, resource, name, namespace, path } = access
   if (!isResource) return `${verb} the path ${path}`

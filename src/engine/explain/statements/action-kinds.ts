@@ -33,7 +33,7 @@ export type Finish =
   | 'Healed'
   | 'Recovered'
 
-/** Empty if the action began earlier than its result. */
+/** Returns text such as ` after 3 s`. Empty if the duration is undefined. */
 function after(micros: Micros | undefined, preposition = 'after'): string {
   if (micros === undefined) return ''
   return ` ${preposition} ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
@@ -53,14 +53,14 @@ function writesText({ verb, objects }: Writes): string {
   return `${subject} ${pluralize(objects.length, 'was')} ${verb}`
 }
 
-/** What a controller did to an object, against the user's write. */
+/** How a controller undid the user's write to an object. */
 export type Undoing =
-  /** `collected` is the garbage collector's deletion, and `replaced` makes an object with another name. */
+  /** `collected`: the garbage collector deleted it. `replaced`: a new object with another name took its place. */
   | { readonly type: 'collected' | 'deleted' | 'recreated' | 'replaced' }
   | { readonly type: 'scaled'; readonly count: number; readonly isBack: boolean }
   | { readonly type: 'restored'; readonly fields: readonly string[] }
 
-/** `source` is the object that the controller works from, and `field` the part of it that decided. */
+/** `source` is the object that the user should change instead, such as the owner, and `field` its deciding field. */
 export type Reversed = About & {
   actor: string
   undoing: Undoing
@@ -160,7 +160,7 @@ export const actionKinds = {
     ...errors.map((error, index) => `${index > 0 ? 'Another' : 'The'} error is “${error}”.`),
   ]),
   reversed: kind('point', reversalText),
-  /** The action has also deleted objects that stay gone, which matters more. */
+  /** Like `reversed`, but ranked lower, because the action also deleted objects that stay deleted. */
   alsoReversed: kind('detail', reversalText),
   restored: kind(
     'point',

@@ -1,4 +1,4 @@
-// Machines, drains and the control plane, the causes of the diagnosis, and why nothing happened.
+// Statements about machines, drains, the control plane, diagnosed problems, and actions that had no effect.
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { machineNames } from '../../lab/diagnosis/wording'
 import { sentencesOf } from '../../lab/explanations/result'
@@ -9,14 +9,14 @@ type OnNode = { node: string }
 type Leaders = { etcd: string | undefined; roles: readonly string[]; machine: string | undefined }
 type Machines = { machines: readonly string[] }
 
-/** An entry of the diagnosis, which has the words of its causes. */
+/** A diagnosis entry, with the text that describes its cause. */
 export type Diagnosed = { entry: Entry; text: string }
 
 const causeText = ({ text }: Diagnosed) => sentencesOf(text)
 
 type NoPodChanged = {
   readonly verb: 'affected' | 'restarted'
-  /** True if pods have changed that are finished, or of the system. */
+  /** True if finished pods or system pods did change, so that the sentence is only about the user's running pods. */
   readonly isOwnOnly: boolean
   /** A running pod's image, which the user has loaded or pushed again. Undefined after any other action. */
   readonly image: string | undefined
@@ -47,7 +47,7 @@ export const clusterKinds = {
     ({ machine, process }: { machine: string; process: string }) =>
       `${machine} runs ${process} again.`,
   ),
-  /** `etcd` is the machine that has won an election, and `machine` that of a single role. */
+  /** `etcd` is the machine of a newly elected etcd leader. `machine` holds the Lease, if `roles` has just one role. */
   leaders: kind('state', ({ etcd, roles, machine }: Leaders) => {
     const place = machine ? `, on ${machine}` : ''
     const active =
@@ -99,7 +99,7 @@ export const clusterKinds = {
     const reason = image ? ', because a running container keeps its image' : ''
     return `${isOwnOnly ? 'None of your running pods' : 'No pod'} was ${verb}${reason}.`
   }),
-  /** `no-effect.ts` has its sentences. */
+  /** Explains why a write changed no pod. The sentences come from `results/no-effect.ts`. */
   whyNoEffect: kind(
     'detail',
     ({ sentences }: { object: StatementSubject; sentences: readonly string[] }) => sentences,

@@ -5,7 +5,7 @@ import type { StatementSubject } from './kind'
 const isSubject = (value: object): value is StatementSubject =>
   'kind' in value && 'namespace' in value && 'name' in value
 
-/** Returns a copy of a statement's data whose subjects have distinct names. It is only for its words. */
+/** Returns a copy of a statement's data in which ambiguous names include their namespace. Use it only for text. */
 export function withDistinctSubjects<T>(data: T, index: NameIndex): T {
   if (Array.isArray(data)) return data.map((one) => withDistinctSubjects(one, index)) as T
   if (!isPlainObject(data)) return data

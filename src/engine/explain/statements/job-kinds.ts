@@ -1,4 +1,4 @@
-// How far Jobs and CronJobs have come, and which of their limits acts.
+// Statements about the progress of Jobs and CronJobs, and about limits such as backoffLimit.
 import type { RuleOf } from '../../client/rules'
 import { countdownText } from '../../lab/explanations/caption'
 import { formatCount } from '../../lab/explanations/words'
@@ -6,7 +6,7 @@ import type { Micros } from '../../sim/time'
 import { kind, paceText, pods, type StatementSubject, title } from './kind'
 
 type About = { workload: StatementSubject }
-/** `isSerial` for a Job of one pod, each of whose failures is one try. */
+/** `isSerial` is true if completions and parallelism are both 1, so that each failed pod is one try. */
 type Tries = About & { failed: number; limit: number; isSerial: boolean }
 
 export type JobCounts = About & {

@@ -1,4 +1,4 @@
-// What a kind of statement has, and the words that kinds share.
+// How a kind of narrator statement is defined (a rank and a function for its text), and helpers for that text.
 import { distinctName, indexNames } from '../../lab/explanations/distinct-names'
 import { formatCount, formatList } from '../../lab/explanations/words'
 import type { StepObject } from '../../sim/causes'
@@ -8,28 +8,28 @@ import { namesOrCount } from '../captions/narrator'
 export type StatementSubject = StepObject
 export type Subjects = readonly StatementSubject[]
 
-/** What a statement is to its result. `select.ts` has the order of the ranks. */
+/** The role of a statement in a result, which decides how prominently it is shown. `select.ts` has the order. */
 export type Rank =
-  /** Something of the user's is gone for good. */
+  /** A pod or a claim of the user's is gone for good. */
   | 'loss'
-  /** What the action came to, or the rule that acted. */
+  /** The main message: how the action ended, or which rule of Kubernetes decided that. */
   | 'point'
-  /** That objects are gone, or going. */
+  /** Objects were deleted, or are Terminating. */
   | 'removal'
   | 'progress'
   /** What Kubernetes did to pods, beyond what the action asked for. */
   | 'effect'
   /** What works again. */
   | 'state'
-  /** What the action's workloads have now. */
+  /** The numbers of pods that the action's workloads have now. */
   | 'count'
   /** What a newcomer doesn't expect. Unlike an `aside`, it can be the headline. */
   | 'note'
   | 'aside'
   | 'warning'
-  /** The workloads that work, beside those that don't. */
+  /** Names the workloads that work, when others of the same action don't. */
   | 'contrast'
-  /** The settings or the figures behind the point. */
+  /** The settings or the numbers that explain the main message, such as maxSurge. */
   | 'reason'
   | 'wait'
   | 'placement'
@@ -40,9 +40,9 @@ export type Rank =
   | 'nothing'
   /** What a new pod shares with the old one. */
   | 'background'
-  /** What only the whole account has. */
+  /** Never in the result line: it is shown only under "More" and by `lab result`. */
   | 'more'
-  /** The first words of `lab result`. */
+  /** The sentence with which `lab result` begins, such as `Scaled after 3 s.` */
   | 'opening'
   /** What the user did. */
   | 'input'
@@ -55,13 +55,13 @@ export interface KindDefinition<Figures> {
   readonly words: (figures: Figures) => Sentences
 }
 
-/** Infers a kind's subjects and figures from the parameter of `words`. */
+/** Defines a kind of statement. The type of its data is inferred from the parameter of `words`. */
 export const kind = <Figures = object>(
   rank: Rank,
   words: (figures: Figures) => Sentences,
 ): KindDefinition<NoInfer<Figures>> => ({ rank, words })
 
-/** Adds the namespace where two subjects would read the same, and the kind where they still would. */
+/** Returns the objects' names, with the namespace where two are equal, and with the kind if they still are. */
 function labelsOf(subjects: Subjects, hasKinds: boolean): readonly string[] {
   const index = indexNames(subjects)
   const all = subjects.map((one) => distinctName(one, index))
@@ -81,10 +81,10 @@ export const titles = (subjects: Subjects): string =>
 
 export const title = (subject: StatementSubject): string => titles([subject])
 
-/** The most objects that a deletion names. */
+/** The most objects that a sentence about a deletion names. */
 const deletedMax = 3
 
-/** It gives no total, because kubectl also lists objects that were already Terminating. */
+/** Lists deleted objects. It gives no total, as kubectl's own list also has those that were already Terminating. */
 export const deletedTitles = (subjects: Subjects): string =>
   subjects.length <= deletedMax
     ? titles(subjects)

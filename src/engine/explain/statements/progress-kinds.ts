@@ -1,4 +1,4 @@
-// How far an open action has come. Each must be true at the moment when it is shown.
+// Statements about the progress of an unfinished action. Each must be true at the moment when it is shown.
 import { formatCount, pluralize } from '../../lab/explanations/words'
 import { kind, pods, type StatementSubject, type Subjects, title } from './kind'
 

@@ -14,7 +14,7 @@ import type { Micros } from '../../sim/time'
 import { podsText } from '../effects/effect-text'
 import { kind, type StatementSubject, title } from './kind'
 
-/** `request` stands for visits and the browser's loads together. */
+/** `request` is the word for a mix of visits and the browser's page loads. */
 export type RequestNoun = 'visit' | 'load' | 'request'
 type Counted = { noun: RequestNoun }
 
@@ -27,7 +27,7 @@ export function sharesText(shares: PodShares): string {
   return formatList(shares.map(({ workload, count }) => podsText({ count, workloads: [workload] })))
 }
 
-/** `selector` is undefined if the action has nothing to do with it. */
+/** `selector` is undefined if the Service's selector doesn't help to explain the change. */
 type Route = {
   service: StatementSubject
   ready: PodShares
@@ -47,7 +47,7 @@ const fractions = [
   ['Two thirds', 2 / 3],
   ['Three quarters', 3 / 4],
 ] as const
-/** A share gets the name of a fraction that is at most this far from it. */
+/** A share of failed requests is called `Half`, `A third` and so on if it is at most this far from that fraction. */
 const fractionTolerance = 0.04
 
 function shareText(share: number): string {
@@ -60,7 +60,7 @@ type Waits = { waits: readonly SpentWait[] }
 const settingText = ({ setting, expiryCount }: SpentWait) =>
   `${setting}${expiryCount > 1 ? `, ${expiryCount} times` : ''}`
 
-/** Several waits go without their settings, which `timers` has. */
+/** Names a wait's setting only if there is just one wait. For several, the `timers` statement lists the settings. */
 function waitsText({ waits, isFurther }: Waits & { isFurther?: boolean }): string {
   const owners = new Set(waits.map((one) => one.owner))
   const owner = owners.size > 1 ? 'Kubernetes' : capitalize(waits[0]?.owner ?? '')
@@ -73,7 +73,7 @@ function waitsText({ waits, isFurther }: Waits & { isFurther?: boolean }): strin
 }
 
 export const requestKinds = {
-  /** The action doesn't imply this, as with another workload's pods. */
+  /** For endpoints that the user may not expect, such as another workload's pods. */
   routes: kind('note', routeText),
   routesAsAsked: kind('detail', routeText),
   unrouted: kind(

@@ -18,7 +18,7 @@ const headlineRanks: readonly Rank[] = [
   'warning',
 ]
 
-/** The ranks that can follow a headline. `own` is the headline's second sentence, if it has one. */
+/** The ranks that can follow a headline, the highest first. `own` is the headline statement's second sentence. */
 const detailRanks: readonly (Rank | 'own')[] = [
   'loss',
   'warning',
@@ -49,11 +49,11 @@ export interface Sentence {
 
 export interface ResultSentences {
   readonly headline: Sentence
-  /** Undefined if nothing follows, or if it has no room. */
+  /** The sentence after the headline. Undefined if there is none, or if it would make the line too long. */
   readonly detail: Sentence | undefined
 }
 
-/** A second sentence that would make the place longer stays under More. */
+/** The most words of a result line with two sentences. If it had more, the second is shown only under "More". */
 const wordsMax = 32
 
 const textOf = ({ statement, index }: Sentence): string => wordsOf(statement)[index] ?? ''

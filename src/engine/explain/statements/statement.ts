@@ -1,5 +1,5 @@
-// A statement is data until it is shown: its kind, its subjects and its figures. Each kind has its rank
-// and its words in one table, and its check in `testing/checkers/statements`.
+// A statement is something that the narrator reports, kept as data (a kind, objects and numbers) until it is shown.
+// Each kind has its rank and its text in one table, and a check of its truth in `testing/checkers/statements`.
 import { accessKinds } from './access-kinds'
 import { actionKinds } from './action-kinds'
 import { clusterKinds } from './cluster-kinds'
@@ -29,7 +29,7 @@ export type Statement = { [K in StatementKind]: StatementOf<K> }[StatementKind]
 
 export const statementKinds = Object.keys(kinds) as readonly StatementKind[]
 
-/** A statement, or a condition that keeps it from being made. */
+/** A statement, or the falsy value of `condition && statement` if it doesn't apply. */
 export type MaybeStatement = Statement | false | '' | undefined
 
 export const statementsOf = (all: readonly MaybeStatement[]): readonly Statement[] =>
@@ -37,7 +37,7 @@ export const statementsOf = (all: readonly MaybeStatement[]): readonly Statement
 
 export const rankOf = ({ kind }: Statement): Rank => kinds[kind].rank
 
-/** Identifies a statement apart from its counts, times and lists. While that stays, it is the same news. */
+/** Returns a key that ignores a statement's numbers and lists, so that a changed count isn't taken for news. */
 export function topicOf(statement: Statement): string {
   const { kind } = statement
   const data =

@@ -1,4 +1,4 @@
-// What workloads have come to, and what Kubernetes did to their pods.
+// Statements about the state of workloads after an action, and about what Kubernetes did to their pods.
 import type { RollingLimit, RuleOf } from '../../client/rules'
 import type { Effect } from '../../lab/explanations/effect'
 import { durationText, formatCount, formatList, pluralize } from '../../lab/explanations/words'
@@ -24,12 +24,12 @@ type AboutAll = { workloads: Subjects }
 type Range = About & { from: number; to: number }
 type Resize = Range & { decision: Decision | undefined }
 
-/** `images` are those for which the subjects run stand-ins. */
+/** `images` are the unknown images in whose place the workloads run stand-ins. */
 type Working = { subjects: Subjects; hasKinds: boolean; images: readonly string[] }
 
 /** How many pods were replaced at once. Undefined if no rule limited that. */
 export type RolloutPace = number | 'all' | undefined
-/** What a new pod mounts in place of the old one's claims. */
+/** Whether a replacement pod mounts the old pod's claims, new claims, or none. */
 export type Claims = 'same' | 'new' | 'none'
 
 const paceClause = (pace: Exclude<RolloutPace, undefined>) =>
@@ -204,7 +204,7 @@ export const workloadKinds = {
     'point',
     (range: Range) => `${range.workload.name} went ${rangeText(range)} in steps.`,
   ),
-  /** The figures explain a step up, but the waits say more about a step down. */
+  /** The autoscaler's metrics explain a step up, so they rank above its waits. For a step down, they rank below. */
   lastStepUp: kind('reason', lastStep),
   lastStepDown: kind('detail', lastStep),
 
