@@ -21,7 +21,7 @@ const evidenceMax = 8
 
 /** The controllers that run in kube-controller-manager, as opposed to those of add-ons. */
 const builtInController =
-  /^(deployment|replicaset|statefulset|daemonset|job|cronjob|endpointslice|node|taint-eviction|garbage-collector)-controller$|^(pod-garbage-collector|horizontal-pod-autoscaler)$/
+  /^(deployment|replicaset|statefulset|daemonset|job|cronjob|endpointslice|node|taint-eviction|(pod-)?garbage-collector)-controller$|^horizontal-pod-autoscaler$/
 
 /** Returns the key by which steps are merged into one row: they differ only in their pod, or repeat each other. */
 export function foldKeyOf(step: InferredStep, foldsWorkloads = false): string {
