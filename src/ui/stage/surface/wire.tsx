@@ -13,7 +13,7 @@ interface HitProps {
 }
 
 /**
- * A wide, invisible copy of a wire that serves as its click target. Render it directly before the
+ * A wide, invisible copy of a wire that serves as its click target. Render it in one `g` with the
  * wire, so that the hover style applies.
  */
 export function WireHit({ path, subject, title }: HitProps) {

@@ -137,7 +137,7 @@ function MachineWire(props: MachineWireProps) {
   const isSlow = link?.state === 'slow'
   const serves = isServing && !isCut
   return (
-    <>
+    <g>
       <path
         d={path}
         className={`wire ${serves ? '' : 'wire-dead'} ${isSlow ? 'wire-slow' : ''} ${isSelected ? 'wire-lit' : ''}`}
@@ -153,7 +153,7 @@ function MachineWire(props: MachineWireProps) {
         </text>
       )}
       <WireHit path={path} subject={subject} title={`${source} → ${target}. Click for details.`} />
-    </>
+    </g>
   )
 }
 
