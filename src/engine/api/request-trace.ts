@@ -1,4 +1,4 @@
-// What an API server did with one request, for Follow. Upstream's closest counterpart is an audit
+// What an API server did with one request, for Explain. Upstream's closest counterpart is an audit
 // event with its annotations. Only the audit log reads a trace within a run.
 import type { KubeObject } from './object'
 

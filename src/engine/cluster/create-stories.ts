@@ -30,7 +30,7 @@ export function topologyOf(spec: ClusterSpec): Topology {
   }
 }
 
-/** Creates the reader of a cluster's cause record that answers Follow and Why. */
+/** Creates the reader of a cluster's cause record that answers the questions of Explain. */
 export function createStories({ sim, spec }: ObservedCluster): Stories {
   return new Stories(sim.causes, topologyOf(spec))
 }

@@ -78,7 +78,7 @@ export const extras = {
   adviceOnMachine,
   machinePrograms,
   systemProcesses,
-  // The diagnosis, the sentences of the captions, Follow and Why, and Auto's auto-pauses.
+  // The diagnosis, the sentences of the captions and of Explain, and the auto-pauses.
   Diagnoser,
   adviceOf,
   podFacts,

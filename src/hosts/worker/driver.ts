@@ -120,7 +120,7 @@ export class Driver {
     return this.#extras
   }
 
-  /** Answers Follow and Why. Undefined until `loadExtras` has finished. */
+  /** Answers the questions of Explain. Undefined until `loadExtras` has finished. */
   get stories(): Stories | undefined {
     this.#stories ??= this.#extras?.createStories(this.cluster)
     return this.#stories

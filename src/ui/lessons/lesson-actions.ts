@@ -28,9 +28,9 @@ export async function setSpeed({ engine, lab }: Session, speed: number): Promise
   await engine.lab.command([{ type: 'speed', speed }]).catch(() => [])
 }
 
-/** Closes Follow and any view of an earlier moment, because only the present can finish a step. */
+/** Closes Explain and any view of an earlier moment, because only the present can finish a step. */
 export async function returnToPresent(page: Page): Promise<void> {
-  // The caller sets the speed, so Follow must not restore its own when it closes.
+  // The caller sets the speed, so Explain must not restore its own when it closes.
   storyControlStore(page).setState({ resumeSpeed: undefined })
   cancelReplay(page.run)
   endRewind(page.run)

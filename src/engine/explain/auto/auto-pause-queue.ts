@@ -71,7 +71,7 @@ export class AutoPauseQueue {
   /** Removes the first auto-pause, and returns it. */
   shift(now: Micros): AutoPause {
     const [first, ...later] = this.#entries
-    assert(first, 'no beat is pending')
+    assert(first, 'no auto-pause is pending')
     this.#entries = later
     // The stage delays placing only the pods that were just bound. Earlier ones are already drawn on their workers.
     const binds = later.flatMap(({ binds }) => binds).filter(({ time }) => now - time < burstWindow)

@@ -28,7 +28,7 @@ export function summarizeRequests(
   const rejection = outcome && (group.laterVisits.rejection(now) ?? group.visits.rejection(now))
   const failing = [group.laterVisits, group.failingVisits].find((one) => one?.hasRecentFailure(now))
   if (failing && !group.isOpen) return { failing, rejection }
-  if (!outcome) return openAccount(group, now)
+  if (!outcome) return describeOngoing(group, now)
   const lostVisits = rolloutLoss(group, outcome)
   if (lostVisits)
     return {
@@ -41,7 +41,7 @@ export function summarizeRequests(
     const lags = outcome.tone === 'good' && visits.hasRecentFailure(now)
     return { aside: lags && { kind: 'cardLags' }, rejection }
   }
-  return { ...closedAccount(group, outcome), rejection }
+  return { ...describeFinished(group, outcome), rejection }
 }
 
 const isCounted = ({ hadEarlierFailures, hasUncountedFailure }: ActionGroup): boolean =>
@@ -56,7 +56,7 @@ function rolloutLoss(group: ActionGroup, { tone, statements }: Outcome): MaybeSt
   return group.visits.lostSince(group.from, isCounted(group))
 }
 
-function openAccount(
+function describeOngoing(
   { incident, hasUncountedFailure }: ActionGroup,
   now: Micros,
 ): RequestStatements {
@@ -68,7 +68,7 @@ function openAccount(
     : { failures: visits.share(from), failedCount: visits.failedCount }
 }
 
-function closedAccount(group: ActionGroup, outcome: Outcome): RequestStatements {
+function describeFinished(group: ActionGroup, outcome: Outcome): RequestStatements {
   const { laterVisits, hasUncountedFailure } = group
   const incident = group.incident?.isOver ? group.incident : undefined
   const tally = incident?.visits ?? group.visits

@@ -205,7 +205,7 @@ export interface UserChangesInspection {
 /** The user's latest change to one object. A fault counts as a change to its Node or pod. */
 export interface UserChange {
   readonly object: StepObject
-  /** Where Follow starts for this change. */
+  /** Where Explain starts for this change. */
   readonly anchor: StoryAnchor
 }
 

@@ -13,7 +13,7 @@ export function createMatchSurface(editor: Editor): MatchSurface {
   }
 }
 
-const PARTNER: monaco.editor.IModelDecorationOptions = {
+const MATCH: monaco.editor.IModelDecorationOptions = {
   className: 'partner',
   // The scrollbar shows the matching fields that are out of view.
   overviewRuler: {
@@ -33,7 +33,7 @@ function highlight(editor: Editor, text: string, matchingFieldsAt: MatchingField
     const words = position
       ? matchingFieldsAt({ line: position.lineNumber, column: position.column })
       : []
-    decorations.set(words.map((word) => ({ range: rangeOf(word), options: PARTNER })))
+    decorations.set(words.map((word) => ({ range: rangeOf(word), options: MATCH })))
   }
   update()
   const listeners = [

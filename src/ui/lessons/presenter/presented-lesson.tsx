@@ -65,7 +65,7 @@ export default function PresentedLesson() {
 }
 
 /**
- * Handles the keys of a clicker, even in a vote's field or the terminal. Follow, the editor and
+ * Handles the keys of a clicker, even in a vote's field or the terminal. Explain, the editor and
  * dialogs keep these keys.
  */
 function handlePageKey(page: Page, event: KeyboardEvent): void {

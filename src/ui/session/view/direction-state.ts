@@ -1,4 +1,4 @@
-// What a lesson or Follow asks the stage to show, and what the user has changed about it. None of
+// What a lesson or Explain asks the stage to show, and what the user has changed about it. None of
 // it is saved. It outlives a session, because Back opens another one.
 import type {
   CloseUp,
@@ -35,7 +35,7 @@ function show(page: Page, changes: Partial<StageDirection>): void {
 }
 
 /**
- * Sets or withdraws the direction of a source, and discards the user's changes. While Follow moves
+ * Sets or withdraws the direction of a source, and discards the user's changes. While Explain moves
  * from row to row, the user's choice of view stays.
  */
 export function direct(
@@ -55,7 +55,7 @@ export function direct(
 /** The resources that only App draws: ServiceAccounts, roles and bindings. */
 const ACCESS_RESOURCES = /^(sa|serviceaccounts?|(cluster)?role(binding)?s?)(\.|$)/
 
-/** Shows what Follow or the lesson asks for, in front of the tables and without a filter. */
+/** Shows what Explain or the lesson asks for, in front of the tables and without a filter. */
 export function restoreDirection(page: Page): void {
   const { lesson, follow } = directionStore(page).getState()
   const { view, focus, open, beside, rule, lines } = follow ?? lesson ?? UNDIRECTED

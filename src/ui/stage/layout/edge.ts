@@ -2,15 +2,15 @@
 
 import type { Point, Rect } from '../../base/rect'
 import { centre } from '../../base/rect'
-import { EDGE_MARGIN, estimateWidth, SPACING, TOP_DOOR_WIDTH } from './sizes'
+import { EDGE_MARGIN, estimateWidth, SPACING, TOP_PORT_WIDTH } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 type Layout = Pick<StageLayout, 'width' | 'edge' | 'density' | 'rows' | 'magnification'>
 
 /** The left plus right padding of an edge port, a label on the cluster's outline. It must match edge.css. */
-const DOOR_PADDING = 14
+const PORT_PADDING = 14
 /** An edge port's label is no wider than the card that it belongs to, or than this width if that is larger. */
-const DOOR_WIDTH_MIN = 110
+const PORT_WIDTH_MIN = 110
 
 export function edgeRect(width: number, top: number, bottom: number): Rect {
   return { x: EDGE_MARGIN, y: top, width: width - 2 * EDGE_MARGIN, height: bottom - top }
@@ -31,8 +31,8 @@ export function edgePortOf({ edge, rows }: Layout, card: Rect): Point {
 export function edgePortRect(layout: Layout, card: Rect, text: string): Rect {
   const { x, y } = edgePortOf(layout, card)
   const m = layout.magnification
-  const widthMax = layout.rows ? TOP_DOOR_WIDTH : Math.max(card.width, DOOR_WIDTH_MIN * m)
-  const width = Math.min((estimateWidth(text) + DOOR_PADDING) * m, widthMax)
+  const widthMax = layout.rows ? TOP_PORT_WIDTH : Math.max(card.width, PORT_WIDTH_MIN * m)
+  const width = Math.min((estimateWidth(text) + PORT_PADDING) * m, widthMax)
   const height = SPACING[layout.density].edgePort * m
   const left = Math.min(x - width / 2, layout.width - EDGE_MARGIN - width)
   return { x: left, y: y - height / 2, width, height }

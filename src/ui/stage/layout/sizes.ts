@@ -97,7 +97,7 @@ export function estimateWidth(text: string): number {
 /** The distance from the stage's sides to the cluster's edge. */
 export const EDGE_MARGIN = 10
 /** The maximum width of the label at which visitors' requests cross the top of the cluster's outline. */
-export const TOP_DOOR_WIDTH = 132
+export const TOP_PORT_WIDTH = 132
 
 /** The gap between two rows of pods. */
 export const POD_ROW_GAP = 4

@@ -14,7 +14,7 @@ import {
   PHONE_WIDTH,
   rowWidth,
   SPACING,
-  TOP_DOOR_WIDTH,
+  TOP_PORT_WIDTH,
 } from './sizes'
 
 interface Input extends Pick<TrafficInput, 'hasEdge' | 'isBare' | 'hasSlider'> {
@@ -52,7 +52,7 @@ const VISITORS_WIDTH = { min: 176, max: 230 }
 const BALANCER_WIDTH = { min: 156, max: 250 }
 const WITH_SLIDER_WIDTH = 400
 const PLANE_NAME_WIDTH = 96
-const PLAIN_DOOR_WIDTH = 92
+const API_LABEL_WIDTH = 92
 /** The length of the wire from the user's computer to the API endpoint's card, if the row has room. */
 const WIRE_LENGTH = 130
 /** A wire needs this much room to turn. */
@@ -117,14 +117,14 @@ function placeEdgePorts(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 
   const besideClient = hasEdge ? 0 : CLIENT_WIDTH.min + 2 * TURN
   const besideProvider = !hasEdge && hasProvider ? PROVIDER_WIDTH.min : 0
   const left = MARGIN + besideClient
-  const right = row.width - MARGIN - (hasTopVisitors ? TOP_DOOR_WIDTH + GAP : besideProvider)
+  const right = row.width - MARGIN - (hasTopVisitors ? TOP_PORT_WIDTH + GAP : besideProvider)
   // The control plane's name may need the room beside the load balancer.
   const balancerWidth = clamp(
     (row.width - 2 * MARGIN) / row.m - 2 * PLANE_NAME_WIDTH,
     BALANCER_WIDTH,
   )
   const usual = components ? (row.right - row.left) / row.m : balancers[0] ? balancerWidth : 0
-  const width = Math.min((usual || PLAIN_DOOR_WIDTH) * row.m, (right - left + GAP) / count - GAP)
+  const width = Math.min((usual || API_LABEL_WIDTH) * row.m, (right - left + GAP) / count - GAP)
   const total = rowWidth(count, width)
   const x = clamp(middleOf(row) - total / 2, { min: left, max: right - total })
   return Array.from({ length: count }, (_, index) => ({

@@ -49,8 +49,8 @@ function sortIds({ workloads, services, links, selections }: AppOutline): readon
   const scoreOf = ({ key, isExposed }: AppOutline['services'][number]) =>
     EXPOSED_SCORE * (isExposed ? 2 : Number(!called.has(serviceId(key)))) +
     nameScore(splitKey(key).name)
-  const edgePorts = services.toSorted((a, b) => scoreOf(b) - scoreOf(a) || (a.key < b.key ? -1 : 1))
-  const roots = [...edgePorts.map(({ key }) => serviceId(key)), ...workloads.toSorted()]
+  const entrances = services.toSorted((a, b) => scoreOf(b) - scoreOf(a) || (a.key < b.key ? -1 : 1))
+  const roots = [...entrances.map(({ key }) => serviceId(key)), ...workloads.toSorted()]
   const selected = successorsIn(selections)
   // The workloads of one Service are neighbors, so that its card can span them.
   const ids = traverse(roots, successorsIn(links.toSorted())).flat()

@@ -12,7 +12,7 @@ import {
   MARGIN,
   PHONE_WIDTH,
   SPACING,
-  TOP_DOOR_WIDTH,
+  TOP_PORT_WIDTH,
 } from '../layout/sizes'
 import type { StageInput, StageLayout } from '../layout/stage-layout'
 import { componentRowCount } from '../layout/stage-plan'
@@ -258,9 +258,9 @@ function place(input: RowsInput, plan: Plan): StageLayout {
   const services = new Map(cards)
   // Only the visitors' load balancer is drawn, on the cluster's outline. The provider's details list the others.
   const [balancer] = input.cloudBalancers ?? []
-  const onEdge = { x: width - EDGE_MARGIN - TOP_DOOR_WIDTH, y: insideTop - edgePort / 2 }
+  const onEdge = { x: width - EDGE_MARGIN - TOP_PORT_WIDTH, y: insideTop - edgePort / 2 }
   if (balancer)
-    cards.set(balancerKey(balancer), { ...onEdge, width: TOP_DOOR_WIDTH, height: edgePort })
+    cards.set(balancerKey(balancer), { ...onEdge, width: TOP_PORT_WIDTH, height: edgePort })
   const hasInsideVisitors = input.hasVisitors && !input.areVisitorsOutside
   if (input.hasVisitors) cards.set(VISITORS, hasInsideVisitors ? visitors : topVisitors!)
   return {

@@ -224,7 +224,7 @@ class CronJobController {
     return { outcome, newStatus: { ...newStatus, active: [...active, referenceTo(created.value)] } }
   }
 
-  /** Records that the CronJob is due. Its spec is the cause, so that Follow reaches its Jobs. */
+  /** Records that the CronJob is due. Its spec is the cause, so that Explain reaches its Jobs. */
   #recordSchedule(cron: CronJob): EventCause {
     const { causes, self } = this.#context.env
     const action = {

@@ -1,4 +1,4 @@
-// Explains an autoscaler's writes to the scale subresource, and its waits, for Follow and Why.
+// Explains an autoscaler's writes to the scale subresource, and its waits, for Explain.
 import {
   type AutoscalerDecision,
   type AutoscalerLimit,

@@ -162,7 +162,7 @@ export function* request<T>(call: KubeadmCall, send: () => Task<Result<T>>): Tas
   return result
 }
 
-/** Records a step for the captions and for Follow. `text` continues "kubeadm on master-1 …". */
+/** Records a step for the captions and for Explain. `text` continues "kubeadm on master-1 …". */
 export function recordStep(
   { env }: KubeadmCall,
   verb: 'resetMachine' | 'initCluster' | 'finishPhase',
