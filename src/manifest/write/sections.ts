@@ -95,7 +95,7 @@ export function spliced(
   const { source, start, end } = section
   const text = source.slice(start, splice.start) + splice.text + source.slice(splice.end, end)
   const [before, after] = [linesOf(textOf(section)), linesOf(text)]
-  // Unchanged lines keep their `written` flag. `topMax` stops a new line from being taken for an equal old one below.
+  // Only the lines between the unchanged top and bottom count as newly written. The top ends where the edit does.
   const most = Math.min(before.length, after.length)
   const topMax = Math.min(most, linesOf(source.slice(start, splice.end)).length)
   let [top, bottom] = [0, 0]

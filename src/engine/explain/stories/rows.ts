@@ -103,7 +103,7 @@ export class StepRow implements FoldedRow {
     const [step, clause] = this.#lead
     const { kind, subjects, text, plural, partial, addition, omitsDecision } = clause
     const total = step.decision?.count
-    // Cap the count, because two reconciles can observe the same, as when a pod is lost after another was replaced.
+    // Two reconciles can each find "1 pod missing" and share this row, which must not then claim 2 of 1.
     const named = plural ? Math.min(this.#alike, total ?? this.#alike) : subjects.length
     let action = plural && named > subjects.length ? plural(countOf(named, kind)) : text
     if (partial && total !== undefined && named < total) action = partial(named, total)

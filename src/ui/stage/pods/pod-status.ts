@@ -1,4 +1,4 @@
-// Chooses the one status that a pod's cell shows. Its tooltip and accessible name have the others.
+// Chooses the one status that a pod's cell shows. `pod-label.tsx` words the cell's tooltip.
 
 import { controllerOf } from '#engine/api/object'
 import { formatCount } from '../../base/words'

@@ -109,7 +109,10 @@ function rowsOf(cards: readonly Card[]): readonly (readonly Card[])[] {
   return [...rows.values()]
 }
 
-/** Returns where the line crosses a row: behind a card that reaches both sides, or between sides. */
+/**
+ * Returns the x at which a network split's dividing line crosses a row of machines: through the middle of a machine
+ * that still reaches both sides of the split, or else in the gap between the two sides' cards.
+ */
 function boundaryOf(row: readonly Card[]): number {
   const neutral = row.filter(({ side }) => side === 0)
   const middle = neutral[Math.floor(neutral.length / 2)]?.rect
