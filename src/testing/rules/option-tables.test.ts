@@ -223,7 +223,7 @@ it.each([
   expect(
     unreadOptions(
       simulated,
-      places.split(' ').map((place) => `userland/${place}`),
+      places.split(' ').map((place) => `engine/userland/${place}`),
     ),
   ).toEqual([])
 })

@@ -19,7 +19,7 @@ beforeEach(async () => {
 async function autoPausesWithin(wallSeconds: number): Promise<readonly string[]> {
   const autoPauses: string[] = []
   for (let ms = 0; ms < wallSeconds * 1000; ms += 250) {
-    const { autoPause } = page.get('graph').dataset
+    const autoPause = page.get('graph').dataset.beat
     if (autoPause && autoPause !== autoPauses.at(-1)) autoPauses.push(autoPause)
     await page.wait(250)
   }
@@ -50,7 +50,7 @@ it('shows who decides, until the user chooses 1×', async () => {
   expect(page.time - before).toBeLessThan(seconds(10))
 })
 
-it("shows the beats of a large manifest's first workload", async () => {
+it("shows the auto-pauses of a large manifest's first workload", async () => {
   await page.write(manifestOf('a', 'b', 'c', 'd', 'e'))
   await page.user.click(page.get('apply'))
   const labels = new Set<string>()
@@ -65,7 +65,7 @@ it("shows the beats of a large manifest's first workload", async () => {
   ])
 })
 
-it('finishes an Apply whose editor is closed during a beat', async () => {
+it('finishes an Apply whose editor is closed during an auto-pause', async () => {
   await page.write(manifestOf('one', 'two'))
   await page.user.click(page.get('apply'))
   await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
@@ -133,12 +133,12 @@ it.each<[string, () => Promise<unknown>]>([
   expect(page.time - before).toBeLessThan(seconds(7))
 })
 
-it('stays at a beat when the user clicks Pause', async () => {
+it('stays at an auto-pause when the user clicks Pause', async () => {
   await page.write(web(4, 'nginx:1.27'))
   await page.user.click(page.get('apply'))
   await page.user.hover(page.get('pause'))
   await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
-  const { autoPause } = page.get('graph').dataset
+  const autoPause = page.get('graph').dataset.beat
   await page.user.pointer('[MouseLeft>]')
   await page.wait(100)
   await page.user.pointer('[/MouseLeft]')
