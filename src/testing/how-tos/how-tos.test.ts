@@ -15,10 +15,12 @@ const spec = { ...defaultSpec, masters: 1 }
 
 /** Returns a module in a form that doesn't depend on its directory or on the order of its imports. */
 function normalize(file: string, text: string) {
-  const imports = /^import .* from '\.\..*\n/gm
+  const imports = /^import .* from '(\.\.|#).*\n/gm
+  const fromRoot = (line: string) =>
+    relocate(line, path.dirname(file), root).replace("'#", "'./src/")
   return {
     name: path.basename(file),
-    imports: new Set(text.match(imports)?.map((line) => relocate(line, path.dirname(file), root))),
+    imports: new Set(text.match(imports)?.map(fromRoot)),
     code: text.replace(imports, ''),
   }
 }

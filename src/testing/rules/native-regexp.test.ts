@@ -91,5 +91,5 @@ it('compiles no user-supplied pattern with the native RegExp', () => {
     if (!/RegExp\(|\.(match|matchAll|search)\(/.test(text)) return []
     return dynamicPatterns(name, text).map(() => name)
   })
-  expect(found.sort()).toEqual(Object.keys(allowed))
+  expect(found.sort()).toEqual(Object.keys(allowed).sort())
 })
