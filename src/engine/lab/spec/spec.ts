@@ -153,8 +153,7 @@ export interface ClusterSpec {
   readonly localStorage?: LocalStorage
   /**
    * Whether the pods of `ingress`, `storage` and `metrics` start only when an object needs one of them, or
-   * after half a minute.
-   * Undefined in every cluster but the demo's, whose boot a first visit waits for.
+   * after half a minute. Undefined in every cluster but the demo's, whose boot a first visit waits for.
    */
   readonly lateAddOns?: boolean
 }

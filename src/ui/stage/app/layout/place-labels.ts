@@ -36,7 +36,10 @@ function spotsBeside(path: Polyline, width: number): readonly Point[] {
   })
 }
 
-/** Returns positions for a note on the wire itself. Only a call has any, because several calls may share an end. */
+/**
+ * Returns positions along a call's wire for its note. Several calls can end at one card, where a note could belong to
+ * any of them. Empty for other wires.
+ */
 export function spotsOnCall({ type }: MapLink, path: Polyline): readonly Point[] {
   const steps = type === 'call' ? NOTE_STEPS : []
   return steps.map((step) => pointAt(path, step)).map(({ x, y }) => ({ x, y }))
